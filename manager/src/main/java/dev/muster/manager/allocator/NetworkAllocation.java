@@ -12,10 +12,11 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Gives networks their subnet, gateway and VNI, the ingress network first, then by age. A subnet that the user asked
@@ -41,8 +42,9 @@ final class NetworkAllocation {
     private final Instant now;
     private final String origin;
     private final SubnetPool subnets;
-    private final BitSet vnis = new BitSet();
+    private final Set<Integer> vnis = new HashSet<>();
     private final List<ChangeSet> changeSets = new ArrayList<>();
+    private int vniCursor;
     private boolean failed;
 
     private NetworkAllocation(ClusterState state, Instant now, String origin) {
@@ -50,8 +52,9 @@ final class NetworkAllocation {
         this.now = now;
         this.origin = origin;
         this.subnets = pool(state);
+        this.vniCursor = state.cluster().map(Cluster::getVniCursor).orElse(0);
         for (var network : state.networks().values()) {
-            vnis.set(network.getVni());
+            vnis.add(network.getVni());
             network.getIpam().getConfigsList().stream()
                     .map(config -> Subnet.parse(config.getSubnet()))
                     .flatMap(Optional::stream)
@@ -80,7 +83,7 @@ final class NetworkAllocation {
         }
         var allocation = new NetworkAllocation(state, now, origin);
         waiting.forEach(allocation::allocate);
-        allocation.storeCursor();
+        allocation.storeCursors();
         return new Result(allocation.changeSets, allocation.failed);
     }
 
@@ -107,12 +110,7 @@ final class NetworkAllocation {
                 return;
             }
         }
-        int vni = vnis.nextClearBit(FIRST_VNI);
-        if (vni > LAST_VNI) {
-            refuse(network, "no free VNI: all of " + FIRST_VNI + "-" + LAST_VNI + " are in use");
-            return;
-        }
-        vnis.set(vni);
+        int vni = nextVni();
         changeSets.add(new ChangeSetBuilder(now, origin)
                 .update(network.toBuilder()
                         .setVni(vni)
@@ -122,6 +120,17 @@ final class NetworkAllocation {
                         .clearErr()
                         .build())
                 .build());
+    }
+
+    /**
+     * The next free VNI in sequence. It is reused late, because a node that is cut off may still have a removed
+     * network. The state cannot hold as many networks as there are VNIs.
+     */
+    private int nextVni() {
+        do {
+            vniCursor = vniCursor < FIRST_VNI || vniCursor >= LAST_VNI ? FIRST_VNI : vniCursor + 1;
+        } while (!vnis.add(vniCursor));
+        return vniCursor;
     }
 
     /** Completes one subnet of a network. Returns the problem, if there is one. */
@@ -182,15 +191,14 @@ final class NetworkAllocation {
         }
     }
 
-    private void storeCursor() {
-        var cursor = subnets.cursor().map(Subnet::toString);
-        state.cluster()
-                .filter(cluster ->
-                        cursor.isPresent() && !cluster.getSubnetCursor().equals(cursor.get()))
-                .ifPresent(cluster -> changeSets.add(new ChangeSetBuilder(now, origin)
-                        .update(cluster.toBuilder()
-                                .setSubnetCursor(cursor.get())
-                                .build())
-                        .build()));
+    private void storeCursors() {
+        state.cluster().ifPresent(cluster -> {
+            var moved = cluster.toBuilder().setVniCursor(vniCursor);
+            subnets.cursor().map(Subnet::toString).ifPresent(moved::setSubnetCursor);
+            if (!moved.build().equals(cluster)) {
+                changeSets.add(
+                        new ChangeSetBuilder(now, origin).update(moved.build()).build());
+            }
+        });
     }
 }

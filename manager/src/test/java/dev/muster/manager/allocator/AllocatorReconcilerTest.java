@@ -58,7 +58,7 @@ class AllocatorReconcilerTest {
     }
 
     @Test
-    void networksTakeTheNextSubnetAndTheLowestFreeVni() {
+    void networksTakeTheNextSubnetAndTheNextVni() {
         cluster.network("one");
         cluster.network("two");
         cluster.settle();
@@ -70,7 +70,7 @@ class AllocatorReconcilerTest {
         assertThat(network("three").getIpam().getConfigs(0).getSubnet())
                 .as("reuse comes late")
                 .isEqualTo("10.0.2.0/24");
-        assertThat(network("three").getVni()).isEqualTo(4097);
+        assertThat(network("three").getVni()).isEqualTo(4099);
     }
 
     @Test
