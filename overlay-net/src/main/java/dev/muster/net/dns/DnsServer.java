@@ -32,6 +32,7 @@ public final class DnsServer implements AutoCloseable {
     private static final int MAX_FORWARDED = 1024;
 
     private static final int MAX_FORWARDED_PER_SANDBOX = 128;
+    private static final int MAX_QUERY = 4096;
     private static final int CLOSE_MILLIS = 5000;
 
     private final Loop loop;
@@ -41,6 +42,7 @@ public final class DnsServer implements AutoCloseable {
 
     // These fields belong to the loop's thread.
     private final Map<String, Listener> listeners = new HashMap<>();
+    private final ByteBuffer received = ByteBuffer.allocate(MAX_QUERY);
     private @Nullable Map<String, NetworkNames> names;
     private int forwarded;
     private int rotation;
@@ -113,6 +115,11 @@ public final class DnsServer implements AutoCloseable {
                 listeners.values().forEach(Listener::start);
             }
         });
+    }
+
+    /** An empty buffer, valid until the next call. A buffer for each query would cause frequent collections. */
+    ByteBuffer receivingBuffer() {
+        return received.clear();
     }
 
     /**

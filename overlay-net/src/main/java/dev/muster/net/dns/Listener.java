@@ -1,7 +1,6 @@
 package dev.muster.net.dns;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -16,7 +15,6 @@ final class Listener {
     /** How many datagrams are read before other sockets get their turn. */
     private static final int MAX_DATAGRAMS = 32;
 
-    private static final int MAX_QUERY = 4096;
     private static final int MAX_CONVERSATIONS = 32;
 
     private final DnsServer server;
@@ -63,7 +61,7 @@ final class Listener {
         public void ready(SelectionKey key) throws IOException {
             var channel = (DatagramChannel) key.channel();
             for (int i = 0; i < MAX_DATAGRAMS; i++) {
-                var message = ByteBuffer.allocate(MAX_QUERY);
+                var message = server.receivingBuffer();
                 var client = channel.receive(message);
                 if (client == null) {
                     return;
