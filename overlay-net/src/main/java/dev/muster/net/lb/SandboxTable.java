@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * The tables in a container's namespace. They redirect DNS queries for 127.0.0.11:53 to the ports that the daemon
- * listens on.
+ * listens on. They do so without NAT, which would make the kernel track all connections of the container.
  *
  * <p>On the ingress network, they also send replies back to the host through which the connection entered, whatever the
  * client's address is. The incoming frame has the hardware address of that host's ingress link, and the connection is
@@ -46,7 +46,7 @@ public final class SandboxTable {
     public static String anew(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress) {
         var text = new StringBuilder();
         remove(text, "ip");
-        ingress.ifPresent(on -> remove(text, "netdev"));
+        remove(text, "netdev");
         return text.append(first(dnsUdpPort, dnsTcpPort, ingress)).toString();
     }
 
@@ -63,11 +63,13 @@ public final class SandboxTable {
     public static String first(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress) {
         var text = new StringBuilder();
         text.append("""
-            table ip %s {
+            table netdev %1$s {
               chain resolving {
-                type nat hook output priority -100; policy accept;
-                ip daddr 127.0.0.11 udp dport 53 dnat to 127.0.0.11:%d
-                ip daddr 127.0.0.11 tcp dport 53 dnat to 127.0.0.11:%d
+                type filter hook ingress device "lo" priority filter; policy accept;
+                ip daddr 127.0.0.11 udp dport 53 udp dport set %2$d
+                ip saddr 127.0.0.11 udp sport %2$d udp sport set 53
+                ip daddr 127.0.0.11 tcp dport 53 tcp dport set %3$d
+                ip saddr 127.0.0.11 tcp sport %3$d tcp sport set 53
               }
             }
             """.formatted(NAME, dnsUdpPort, dnsTcpPort));
