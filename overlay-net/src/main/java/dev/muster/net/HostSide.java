@@ -12,6 +12,7 @@ import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.EgressPool;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Ipv6Twin;
 import dev.muster.net.plan.PublishedPort;
 import dev.muster.net.plan.ServicePlan;
 import dev.muster.net.tunnel.Tunnels;
@@ -45,7 +46,8 @@ final class HostSide implements AutoCloseable {
     private final HostLinks links;
     private final HostTable table;
     private final InterfaceAddress egress;
-    private final HostTable.Frame frame;
+    private final int tunnelPort;
+    private final TunnelTracking tracking;
     private final int mtu;
     private final ForeignFirewalls firewalls;
     private final Ipv6Ports ipv6;
@@ -81,7 +83,8 @@ final class HostSide implements AutoCloseable {
         this.table = table;
         this.egress =
                 EgressPool.gateway(InterfaceAddress.parse(config.egressSubnet()).subnet());
-        this.frame = new HostTable.Frame(links.egressLink(), egress, links.ingressLink(), config.vxlanPort());
+        this.tunnelPort = config.vxlanPort();
+        this.tracking = new TunnelTracking(host);
         this.mtu = mtu;
         this.firewalls = ForeignFirewalls.open(config, host);
         this.ipv6 = new Ipv6Ports(config, host, links);
@@ -181,6 +184,9 @@ final class HostSide implements AutoCloseable {
             any |= links.joinIngress(ingress.bridge());
         }
         any |= table.check();
+        if (tracking.look()) {
+            apply();
+        }
         if (programmed) {
             firewalls.look(tunnelPorts());
         }
@@ -235,7 +241,7 @@ final class HostSide implements AutoCloseable {
         if (!gone.isEmpty()) {
             host.call(() -> Connections.forgetDatagrams(gone));
             if (ipv6.active()) {
-                host.call(() -> Connections.forgetIpv6Datagrams(gone));
+                host.call(() -> Connections.forgetIpv6Datagrams(gone, address -> new Ipv6Twin(address).octets()));
             }
         }
         cutOff.ifPresent(address -> {
@@ -255,9 +261,9 @@ final class HostSide implements AutoCloseable {
     }
 
     private List<Integer> tunnelPorts() {
-        var ports = new ArrayList<>(List.of(frame.tunnelPort()));
+        var ports = new ArrayList<>(List.of(tunnelPort));
         if (encrypts) {
-            ports.addAll(Tunnels.ports(frame.tunnelPort()));
+            ports.addAll(Tunnels.ports(tunnelPort));
         }
         return ports;
     }
@@ -325,6 +331,7 @@ final class HostSide implements AutoCloseable {
         open.keySet().removeAll(reserved());
         var addressed = new HashMap<>(hostPortAddresses);
         addressed.putAll(meshAddresses);
+        var frame = new HostTable.Frame(links.egressLink(), egress, links.ingressLink(), tunnelPort, tracking.needed());
         var state = new HostTable.State(frame, peers, mesh, open, addressed, closed);
         table.apply(state);
         var network = Optional.ofNullable(ingress);
@@ -348,6 +355,7 @@ final class HostSide implements AutoCloseable {
     @Override
     public void close() {
         firewalls.close();
+        tracking.close();
         ipv6.close();
         table.close();
         links.close();

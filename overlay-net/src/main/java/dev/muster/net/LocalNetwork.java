@@ -7,6 +7,7 @@ import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetlinkSocket;
 import dev.muster.net.link.OverlayBridge;
 import dev.muster.net.link.PeerEnd;
+import dev.muster.net.link.Shortcuts;
 import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.ForwardingState;
 import dev.muster.net.plan.InterfaceAddress;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,7 @@ final class LocalNetwork implements AutoCloseable {
     private Set<Ipv4> lost = new TreeSet<>();
 
     private Set<Ipv4> gone = Set.of();
+    private Set<Ipv4> abandoned = Set.of();
     private Set<Ipv4> tasks = Set.of();
     /** Null: unknown, to be read from the kernel. */
     private @Nullable ForwardingState inForce;
@@ -60,13 +63,18 @@ final class LocalNetwork implements AutoCloseable {
 
     /** Adopts the network's pinned namespace, or creates it. */
     static LocalNetwork open(
-            NetworkTables tables, int mtu, OverlayBridge.Underlay underlay, NamespacePins pins, NetlinkSocket host) {
+            NetworkTables tables,
+            int mtu,
+            OverlayBridge.Underlay underlay,
+            NamespacePins pins,
+            NetlinkSocket host,
+            Shortcuts shortcuts) {
         var shape = new OverlayBridge.Shape(
                 tables.network().getVni(), tables.nodeAddress(), tables.subnets(), tables.mtu(mtu), tables.ingress());
         var pin = PIN_PREFIX + tables.id();
         var bridge = pins.names().contains(pin)
-                ? OverlayBridge.adopt(pins, pin, shape, underlay, host)
-                : OverlayBridge.create(pins, pin, shape, underlay, host);
+                ? OverlayBridge.adopt(pins, pin, shape, underlay, host, shortcuts)
+                : OverlayBridge.create(pins, pin, shape, underlay, host, shortcuts);
         return new LocalNetwork(bridge, tables, underlay.address());
     }
 
@@ -145,6 +153,18 @@ final class LocalNetwork implements AutoCloseable {
         }
         names = NetworkNames.of(tables);
         whole = true;
+    }
+
+    /** Forgets the connections to tasks that managers have given up, if their host does not answer either. */
+    void abandon(Set<String> silentHosts) {
+        var lostTasks = tables.endpoints().values().stream()
+                .filter(task -> !task.getServing() && silentHosts.contains(task.getUnderlayAddress()))
+                .map(task -> InterfaceAddress.parse(task.getAddress()).address())
+                .collect(Collectors.toSet());
+        if (vips.isPresent() && !abandoned.containsAll(lostTasks)) {
+            bridge.namespace().call(() -> Connections.forgetStreams(lostTasks));
+        }
+        abandoned = lostTasks;
     }
 
     /** The addresses of all tasks, on all nodes. */

@@ -6,6 +6,7 @@ import dev.muster.net.dns.NetworkNames;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetlinkSocket;
 import dev.muster.net.link.OverlayBridge;
+import dev.muster.net.link.Shortcuts;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.NetworkTables;
@@ -31,6 +32,7 @@ final class LocalNetworks implements AutoCloseable {
     private final OverlayBridge.Underlay underlay;
     private final HostSide host;
     private final Tunnels tunnels;
+    private final Shortcuts shortcuts = new Shortcuts();
     private final Map<String, LocalNetwork> networks = new TreeMap<>();
 
     /** Why networks could not be made, by id. */
@@ -88,11 +90,11 @@ final class LocalNetworks implements AutoCloseable {
     }
 
     /**
-     * Applies one network's tables.
+     * Applies one network's tables, and returns the network.
      *
      * @param sandboxes the present sandboxes; some may have joined the network under an earlier daemon
      */
-    void program(NetworkTables tables, Collection<SandboxRecord> sandboxes) {
+    LocalNetwork program(NetworkTables tables, Collection<SandboxRecord> sandboxes) {
         var present = networks.get(tables.id());
         if (present != null && !present.fits(tables)) {
             if (!present.idle()) {
@@ -115,12 +117,13 @@ final class LocalNetworks implements AutoCloseable {
             }
         }
         present.program(tables);
+        return present;
     }
 
     private LocalNetwork open(NetworkTables tables) {
         int mtu = host.mtu() - VXLAN_OVERHEAD - (tables.encrypted() ? Tunnels.OVERHEAD : 0);
         try {
-            return LocalNetwork.open(tables, mtu, underlay, pins, carrier(tables));
+            return LocalNetwork.open(tables, mtu, underlay, pins, carrier(tables), shortcuts);
         } catch (RuntimeException e) {
             failures.put(tables.id(), String.valueOf(e.getMessage()));
             throw e;
@@ -205,5 +208,6 @@ final class LocalNetworks implements AutoCloseable {
     public void close() {
         networks.values().forEach(LocalNetwork::close);
         networks.clear();
+        shortcuts.close();
     }
 }

@@ -120,14 +120,18 @@ public final class Overlay implements AutoCloseable {
     }
 
     private void enforce(List<String> problems) {
-        var tables = told.avoiding(probes.silent());
+        var silent = probes.silent();
+        var tables = told.avoiding(silent);
         var indexed = NetworkTables.index(tables.networks(), tables.peers(), tables.endpoints(), tables.services());
         problems.addAll(indexed.problems());
         var desired = indexed.byId();
         networks.drop(desired, sandboxes.all(), problems);
         attempt(problems, "encryption", () -> networks.encrypt(desired));
         for (var network : desired.values()) {
-            attempt(problems, "network " + network.name(), () -> networks.program(network, sandboxes.all()));
+            attempt(
+                    problems,
+                    "network " + network.name(),
+                    () -> networks.program(network, sandboxes.all()).abandon(silent));
         }
         attempt(
                 problems,

@@ -48,13 +48,7 @@ final class BalanceKernelTest {
     void aSilentHostLeavesTheTablesAndComesBack() {
         var entry = cluster.hosts.get("c");
         var other = cluster.hosts.get("b");
-        Traffic.until(
-                "both hosts have answered some probes",
-                () -> Integer.parseInt(Lab.shell(entry, "nstat -asz IcmpInEchoReps | awk 'NR > 1 { print $2 }'")
-                                .strip())
-                        > 20);
-        Lab.shell(
-                other, "nft 'table ip off { chain in { type filter hook prerouting priority -400; policy drop; }; }'");
+        cluster.silence("b", "c");
         Traffic.until("its task has left", () -> !Lab.tables(entry).contains("10.0.0.12"));
         assertThat(cluster.overlays.get("c").describe().getSilentHostsList()).containsExactly("10.88.0.2");
         assertThat(ThreeHosts.answers(cluster.client, "10.88.0.3", 80)).containsExactly(WEB1);

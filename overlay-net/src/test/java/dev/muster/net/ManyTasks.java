@@ -5,6 +5,8 @@ import java.util.List;
 
 /** Fills the tables of host "a" with many tasks. */
 final class ManyTasks {
+    static final int REMOTE = 5000;
+
     private ManyTasks() {}
 
     /** Puts tasks t0, t1… of this host into two networks, and returns the specs of their containers. */
@@ -24,15 +26,15 @@ final class ManyTasks {
         return specs;
     }
 
-    /** Adds the network "big" with 500 services, each with ten tasks on host "b". Programs nothing. */
-    static void remote(ThreeHosts cluster) {
-        for (int s = 0; s < 500; s++) {
+    /** Adds the network "big" with these services, which share {@link #REMOTE} tasks on host "b". Programs nothing. */
+    static void remote(ThreeHosts cluster, int services) {
+        for (int s = 0; s < services; s++) {
             cluster.tables.service(
                     "big", "s" + s, "service" + s, "10.64." + (128 + s / 250) + "." + s % 250, List.of());
-            for (int task = s * 10; task < s * 10 + 10; task++) {
-                var address = "10.64." + (1 + task / 250) + "." + task % 250 + "/16";
-                cluster.tables.task("big", "t" + task, "s" + s, "b", address, true);
-            }
+        }
+        for (int task = 0; task < REMOTE; task++) {
+            var address = "10.64." + (1 + task / 250) + "." + task % 250 + "/16";
+            cluster.tables.task("big", "t" + task, "s" + task * services / REMOTE, "b", address, true);
         }
         cluster.tables.network("big", 5000, false, false).member("big", "a", "10.64.255.1/16");
     }

@@ -27,7 +27,7 @@ final class ManyTasksKernelTest {
     @Test
     void oneTaskAmongThousandsLeavesItsService() {
         try (var cluster = new ThreeHosts()) {
-            ManyTasks.remote(cluster);
+            ManyTasks.remote(cluster, 500);
             var overlay = cluster.overlays.get("a");
             overlay.program(cluster.tables.of("a"));
             assertThat(backendsOfService7(cluster)).contains("10.64.1.77", "10.64.1.78");
@@ -39,8 +39,8 @@ final class ManyTasksKernelTest {
         }
     }
 
-    /** The map is named after the virtual address, 10.64.128.7. */
+    /** Its virtual address is 10.64.128.7. */
     private static String backendsOfService7(ThreeHosts cluster) {
-        return Lab.shell(cluster.hidden("a", "net-big"), "nft list map ip muster to-0a408007");
+        return Lab.shell(cluster.hidden("a", "net-big"), "nft list map ip muster slots | grep -o '10.64.128.7 [^,]*'");
     }
 }

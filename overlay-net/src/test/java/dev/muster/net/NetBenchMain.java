@@ -5,8 +5,7 @@ import static dev.muster.net.ClusterTables.attachment;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,25 +16,25 @@ import java.util.Locale;
  */
 public final class NetBenchMain {
     private static final int SERVICES = 5000;
-    private static final String BY_HAND = "by-hand";
+    private static final int TURNS_PER_ROUND = 60;
 
     private final ThreeHosts cluster;
     private final int rounds;
 
-    private record Way(String name, NetworkNamespace client, String server, String address) {}
+    private record Way(String name, NetworkNamespace client, NetworkNamespace server, String address) {}
 
     private NetBenchMain(ThreeHosts cluster, int rounds) {
         this.cluster = cluster;
         this.rounds = rounds;
     }
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws IOException {
         try (var cluster = new ThreeHosts()) {
             new NetBenchMain(cluster, Integer.parseInt(args[0])).run();
         }
     }
 
-    private void run() {
+    private void run() throws IOException {
         for (var network : List.of("few", "many")) {
             var net = network.equals("few") ? "10.63." : "10.64.";
             cluster.tables
@@ -52,33 +51,31 @@ public final class NetBenchMain {
                     .task("many", "t" + i, "s" + i, "c", "10.64." + (100 + i / 250) + "." + i % 250 + "/16", true);
         }
         cluster.tables
-                .task("ingress", "server", "s", "b", "10.0.0.50/24", true)
+                .task("few", "published", "", "b", "10.63.0.7/16", true)
+                .task("ingress", "published", "s", "b", "10.0.0.50/24", true)
                 .service(
                         "ingress",
                         "s",
                         "server",
                         "10.0.0.51",
                         List.of(),
-                        ClusterTables.port(PortProtocol.PROTOCOL_TCP, 5201, 5201));
+                        ClusterTables.port(PortProtocol.PROTOCOL_TCP, Throughput.PORT, Throughput.PORT));
         cluster.program();
         var client = cluster.attach(
                 "a", "client", List.of(attachment("few", "10.63.0.4/16"), attachment("many", "10.64.0.4/16")));
-        cluster.attach(
-                "b",
-                "server",
-                List.of(
-                        attachment("few", "10.63.0.5/16"),
-                        attachment("many", "10.64.0.5/16"),
-                        attachment("ingress", "10.0.0.50/24")));
-        var server = Overlay.pins(cluster.config("b")).resolve("box-server").toString();
-        byHand(22, 21);
+        var server = cluster.attach(
+                "b", "server", List.of(attachment("few", "10.63.0.5/16"), attachment("many", "10.64.0.5/16")));
+        var published = cluster.attach(
+                "b", "published", List.of(attachment("few", "10.63.0.7/16"), attachment("ingress", "10.0.0.50/24")));
         throughput(List.of(
-                new Way(BY_HAND, byHand(21, 22), cluster.lab.path("box22").toString(), "10.77.0.22"),
+                new Way("by-hand", byHand(21, 22), byHand(22, 21), "10.77.0.22"),
                 new Way("address", client, server, "10.63.0.5"),
                 new Way("vip", client, server, "10.63.0.6"),
                 new Way("vip-of-" + SERVICES, client, server, "10.64.0.6"),
-                new Way("mesh-local", cluster.client, server, "10.88.0.2"),
-                new Way("mesh-remote", cluster.client, server, "10.88.0.1")));
+                new Way("address-of-published", client, published, "10.63.0.7"),
+                new Way("mesh-local", cluster.client, published, "10.88.0.2"),
+                new Way("mesh-remote", cluster.client, published, "10.88.0.1"),
+                new Way("mesh-remote-by-hand", cluster.client, entryByHand(byHand(24, 23)), "10.88.0.23")));
         names(client);
     }
 
@@ -96,38 +93,70 @@ public final class NetBenchMain {
         return box;
     }
 
-    /** In turns, so that noise on the machine affects all sides equally. */
-    private void throughput(List<Way> ways) {
-        var rates = new LinkedHashMap<String, List<Double>>();
-        for (int round = 0; round < rounds; round++) {
-            for (var way : ways) {
-                var bits = Lab.shell(way.client, """
-                        nsenter --net=%1$s iperf3 -s -1 >/dev/null &
-                        until nsenter --net=%1$s ss -ltn | grep -q :5201; do sleep 0.05; done
-                        iperf3 -J -t 2 -A 0,1 -c %2$s | jq .end.sum_received.bits_per_second
-                        wait
-                        """.formatted(way.server, way.address));
-                rates.computeIfAbsent(way.name, _ -> new ArrayList<>()).add(Double.parseDouble(bits) / 1e9);
-            }
-        }
-        rates.values().forEach(Collections::sort);
-        rates.forEach((name, all) -> System.out.printf(
-                Locale.ROOT,
-                "net.%s\t%.2f\ttimes\t%.1f Gb/s, one connection, median of %d%n",
-                name,
-                all.get(rounds / 2) / rates.get(BY_HAND).get(rounds / 2),
-                all.get(rounds / 2),
-                rounds));
+    /** A host that sends a port through a tunnel to this container, with one rule. Returns the container. */
+    private NetworkNamespace entryByHand(NetworkNamespace box) {
+        Lab.shell(cluster.lab.host("hand23", "10.88.0.23"), """
+                ip link add vx0 up mtu 1450 type vxlan id 7 dstport 4789 remote 10.88.0.24
+                ip address add 10.77.0.23/24 dev vx0
+                echo 1 >/proc/sys/net/ipv4/ip_forward
+                nft 'table ip entry { chain in { type nat hook prerouting priority dstnat; tcp dport %d dnat to 10.77.0.24; }; }'
+                """.formatted(Throughput.PORT));
+        Lab.shell(box, "ip route add " + ThreeHosts.CLIENT + " via 10.77.0.23");
+        return box;
     }
 
+    /** Compares each way with the first. */
+    private void throughput(List<Way> ways) throws IOException {
+        var connections = new LinkedHashMap<String, Throughput>();
+        for (var way : ways) {
+            connections.put(way.name, new Throughput(way.client, way.server, way.address));
+        }
+        connections.values().forEach(connection -> connection.startReceiving(cluster.client));
+        Throughput.pin(cluster.client, 0);
+        int turns = rounds * TURNS_PER_ROUND;
+        for (int turn = 0; turn < turns; turn++) {
+            for (var connection : connections.values()) {
+                connection.takeTurn();
+            }
+        }
+        double baseline = connections.firstEntry().getValue().gigabits();
+        for (var way : connections.entrySet()) {
+            try (var connection = way.getValue()) {
+                System.out.printf(
+                        Locale.ROOT,
+                        "net.%s\t%.3f\ttimes\t%.1f Gb/s, one connection, %d turns%n",
+                        way.getKey(),
+                        connection.gigabits() / baseline,
+                        connection.gigabits(),
+                        turns);
+            }
+        }
+    }
+
+    /**
+     * In a virtual machine, waking another processor can take milliseconds. So the resolver is also measured on the
+     * same processor as its client, and beside dnsmasq.
+     */
     private void names(NetworkNamespace client) {
         System.out.print(Lab.shell(
                 client, """
                 cd DIRECTORY
                 printf '%s\\n' 'server A' 'server AAAA' 'tasks.server A' 'service77.many-name A' '5.0.63.10.in-addr.arpa PTR' >queries
-                for seconds in 3 5; do dnsperf -s 127.0.0.11 -d queries -Q 10000 -l $seconds -v >answers; done
-                awk '$2 == "NOERROR" { print $5 * 1000 }' answers | sort -g |
-                    awk '{ t[NR] = $1 } END { printf "dns.p99\\t%.2f\\tms\\t%d answers in 5 s\\n", t[int(NR * 0.99)], NR }'
-                """.replace("DIRECTORY", cluster.lab.directory().toString())));
+                echo 'server A' >one-query
+                measure() {
+                    for seconds in 2 5; do dnsperf -s "$2" -d "$3" -Q 10000 -l $seconds -v >answers; done
+                    awk '$2 == "NOERROR" { print $5 * 1000 }' answers | sort -g | awk -v name="$1" '{ t[NR] = $1 }
+                        END { printf "%s\\t%.2f\\tms\\t%d answers in 5 s\\n", name, t[int(NR * 0.99)], NR }'
+                }
+                taskset -pc 0,1 $$ >/dev/null
+                dnsmasq -k -C /dev/null -R -h -x '' -z -a 127.0.0.1 -A /server/10.63.0.6 &
+                measure dns.p99.dnsmasq 127.0.0.1 one-query
+                kill $!
+                measure dns.p99 127.0.0.11 queries
+                taskset -apc 0 DAEMON >/dev/null
+                taskset -pc 0 $$ >/dev/null
+                measure dns.p99.one-processor 127.0.0.11 queries
+                """.replace("DIRECTORY", cluster.lab.directory().toString())
+                        .replace("DAEMON", Long.toString(ProcessHandle.current().pid()))));
     }
 }

@@ -13,7 +13,8 @@ public final class TableCostMain {
 
     public static void main(String[] args) {
         containers();
-        changes();
+        changes(500);
+        changes(5000);
     }
 
     private static void containers() {
@@ -35,19 +36,24 @@ public final class TableCostMain {
         }
     }
 
-    private static void changes() {
+    private static void changes(int services) {
         try (var cluster = new ThreeHosts()) {
-            ManyTasks.remote(cluster);
+            ManyTasks.remote(cluster, services);
             var overlay = cluster.overlays.get("a");
             var all = cluster.tables.of("a");
-            print("table.whole", "5,000 tasks of 500 services", List.of(millis(() -> overlay.program(all))));
+            print(
+                    "table.whole." + services,
+                    "5,000 tasks of " + services + " services",
+                    List.of(millis(() -> overlay.program(all))));
             var changes = new ArrayList<Double>();
             for (int i = 0; i < 11; i++) {
-                cluster.tables.task("big", "t77", "s7", "b", "10.64.1.77/16", i % 2 == 1);
+                cluster.tables.task(
+                        "big", "t77", "s" + 77 * services / ManyTasks.REMOTE, "b", "10.64.1.77/16", i % 2 == 1);
                 var tables = cluster.tables.of("a");
                 changes.add(millis(() -> overlay.program(tables)));
             }
-            print("table.change", "one of these tasks", changes);
+            print("table.change." + services, "one of these tasks", changes);
+            print("table.check." + services, "the first check after a change", List.of(millis(overlay::look)));
         }
     }
 

@@ -162,6 +162,21 @@ final class ThreeHosts implements AutoCloseable {
         return namespace;
     }
 
+    /** Makes a host drop all packets, with the table "ip off". Returns when the witness has noticed it. */
+    void silence(String host, String witness) {
+        Traffic.until(
+                "the hosts have answered some probes",
+                () -> Integer.parseInt(
+                                Lab.shell(hosts.get(witness), "nstat -asz IcmpInEchoReps | awk 'NR > 1 { print $2 }'")
+                                        .strip())
+                        > 20);
+        Lab.shell(
+                hosts.get(host),
+                "nft 'table ip off { chain in { type filter hook prerouting priority -400; policy drop; }; }'");
+        Traffic.until(
+                "the host is silent", () -> overlays.get(witness).describe().getSilentHostsCount() > 0);
+    }
+
     /** A connection to one of several servers. */
     Traffic.Call callUntil(String server, NetworkNamespace from, String address, int port) {
         for (int i = 0; i < 4; i++) {

@@ -110,6 +110,26 @@ final class Traffic implements AutoCloseable {
             }
         }
 
+        /** Ends the connection, and waits until the server has ended it too. */
+        void finish() {
+            try (socket) {
+                socket.shutdownOutput();
+                assertThat(in.readLine()).isNull();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        /** Ends the connection with a reset. */
+        void abort() {
+            try {
+                socket.setSoLinger(true, 0);
+                socket.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
         @Override
         public void close() {
             try {

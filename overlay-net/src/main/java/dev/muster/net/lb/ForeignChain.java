@@ -17,6 +17,8 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
     private static final Pattern TABLE = Pattern.compile("table (\\S+ \\S+) \\{.*");
     private static final Pattern CHAIN = Pattern.compile("chain (\\S+) \\{.*");
     private static final Pattern HOOK = Pattern.compile("type filter hook (input|forward) .*");
+    private static final Pattern HOOK_OF_HOST_PACKETS =
+            Pattern.compile("type \\w+ hook (prerouting|input|output|postrouting) .*");
     private static final Pattern NAME = Pattern.compile("(ip|ip6|inet) (?!muster)[\\w./-]+ [\\w./-]+");
     private static final Pattern RULE = Pattern.compile("(?!chain |table )(.*) # handle (\\d+)");
     private static final Pattern REFUSES_ALL = Pattern.compile(
@@ -26,6 +28,15 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
 
     /** Lists the chains in the namespace of the calling thread. */
     public static List<ForeignChain> list() {
+        return list(HOOK);
+    }
+
+    /** Whether any rule of another program sees the host's own packets, in the namespace of the calling thread. */
+    public static boolean anySeesHostPackets() {
+        return list(HOOK_OF_HOST_PACKETS).stream().anyMatch(chain -> chain.dropsByPolicy || !chain.rules.isEmpty());
+    }
+
+    private static List<ForeignChain> list(Pattern hooks) {
         var found = new ArrayList<ForeignChain>();
         try (var nftables = Nftables.open()) {
             nftables.listHandles();
@@ -35,7 +46,7 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
                     nftables.run("list chains").lines().map(String::strip).toList()) {
                 var tableLine = TABLE.matcher(line);
                 var chainLine = CHAIN.matcher(line);
-                var hook = HOOK.matcher(line);
+                var hook = hooks.matcher(line);
                 if (tableLine.matches()) {
                     table = tableLine.group(1);
                 } else if (chainLine.matches()) {

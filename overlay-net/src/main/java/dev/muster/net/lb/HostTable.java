@@ -37,12 +37,14 @@ public final class HostTable implements AutoCloseable {
     }
 
     /**
-     * The settings that do not change while the daemon runs.
+     * The settings whose change rewrites the whole table.
      *
      * @param egress the egress bridge's address and subnet
      * @param tunnelPort UDP port of the tunnels between hosts
+     * @param tunnelsTracked whether the packets of the tunnels pass connection tracking
      */
-    public record Frame(String egressLink, InterfaceAddress egress, String ingressLink, int tunnelPort) {}
+    public record Frame(
+            String egressLink, InterfaceAddress egress, String ingressLink, int tunnelPort, boolean tunnelsTracked) {}
 
     /**
      * The content of the table.
@@ -121,23 +123,22 @@ public final class HostTable implements AutoCloseable {
         line(text, "delete table ip " + name);
         text.append(new PortRules(IpVersion.V4, name).frame(state.frame.ingressLink))
                 .append(frame(name, state.frame))
-                .append(tunnels(name, state.frame))
-                .append(doors(name, state.frame));
+                .append(guards(name, state.frame))
+                .append(state.frame.tunnelsTracked ? "" : untracked(name, state.frame));
 
         return text.append(changes(name, state.emptied(), state)).toString();
     }
 
     /**
-     * A container's packet for 127.0.0.0/8 must not pass, although route_localnet is on. A reply to a packet that the
-     * host itself sent goes to the masqueraded address. The chain "arriving" leaves out 127.0.0.0/8: a neighbour could
-     * send such a packet, and the kernel would check its destination only after the translation.
+     * A reply to a packet that the host itself sent goes to the masqueraded address. The chain "arriving" leaves out
+     * 127.0.0.0/8: a neighbour could send such a packet, and the kernel would check its destination only after the
+     * translation.
      */
     private static String frame(String name, Frame frame) {
         return """
             table ip %1$s {
-              chain spoofed {
-                type filter hook prerouting priority raw; policy accept;
-                iifname { "%2$s", "%4$s" } ip daddr 127.0.0.0/8 drop
+              set closed {
+                type ipv4_addr . inet_service
               }
               chain arriving {
                 type nat hook prerouting priority -101; policy accept;
@@ -147,13 +148,9 @@ public final class HostTable implements AutoCloseable {
                 type nat hook output priority -101; policy accept;
                 fib daddr type local goto local
               }
-              chain intruding {
-                type filter hook input priority filter - 10; policy accept;
-                iifname "%4$s" icmp type echo-request accept
-                        iifname "%4$s" ct state new drop
-              }
               chain passing {
                 type filter hook forward priority filter - 10; policy accept;
+                iifname "%2$s" ip daddr . tcp dport @closed goto refused
                 oifname "%4$s" tcp flags syn / syn,rst tcp option maxseg size set rt mtu
                 oifname "%4$s" ct status dnat accept
                 oifname "%4$s" drop
@@ -173,47 +170,52 @@ public final class HostTable implements AutoCloseable {
     }
 
     /**
-     * A sender that reaches the tunnel port would be on every network. So only the cluster's hosts may send to it, and
-     * containers may not, because their packets carry their host's address.
+     * A container's packet for 127.0.0.0/8 must not pass, although route_localnet is on. A sender that reaches the
+     * tunnel port would be on every network. So only the cluster's hosts may send to it, and containers may not,
+     * because their packets carry their host's address.
+     *
+     * <p>All packets of the tunnels pass these chains, so each hook has one chain, which they leave early.
      */
-    private static String tunnels(String name, Frame frame) {
+    private static String guards(String name, Frame frame) {
         return """
             table ip %1$s {
               set peers {
                 type ipv4_addr
               }
-              chain trespassing {
+              chain screening {
                 type filter hook prerouting priority raw; policy accept;
+                ip daddr 127.0.0.0/8 iifname { "%2$s", "%4$s" } drop
                 iifname "%2$s" udp dport %3$d drop
               }
-              chain tunnelled {
+              chain intruding {
+                icmp type echo-request accept
+                ct state new,untracked drop
+              }
+              chain entering {
                 type filter hook input priority filter - 10; policy accept;
-                udp dport %3$d ip saddr != @peers drop
+                iifname "%4$s" jump intruding
+                udp dport %3$d ip saddr @peers accept
+                udp dport %3$d drop
+                iifname "%2$s" ip daddr . tcp dport @closed goto refused
+                goto refusing
               }
             }
-            """.formatted(name, frame.egressLink, frame.tunnelPort);
+            """.formatted(name, frame.egressLink, frame.tunnelPort, frame.ingressLink);
     }
 
-    /**
-     * Blocks the closed endpoints for containers, both on this host and on other hosts, where the packets would arrive
-     * with this host's address.
-     */
-    private static String doors(String name, Frame frame) {
+    /** Exempts the tunnels' packets from connection tracking, which none of our rules needs for them. */
+    private static String untracked(String name, Frame frame) {
         return """
             table ip %1$s {
-              set closed {
-                type ipv4_addr . inet_service
+              chain screening {
+                udp dport %2$d ip saddr @peers notrack
               }
-              chain withheld {
-                type filter hook input priority filter - 10; policy accept;
-                iifname "%2$s" ip daddr . tcp dport @closed goto refused
-              }
-              chain withheldbeyond {
-                type filter hook forward priority filter - 10; policy accept;
-                iifname "%2$s" ip daddr . tcp dport @closed goto refused
+              chain tunnelling {
+                type filter hook output priority raw; policy accept;
+                udp dport %2$d notrack
               }
             }
-            """.formatted(name, frame.egressLink);
+            """.formatted(name, frame.tunnelPort);
     }
 
     static String changes(String name, State before, State after) {

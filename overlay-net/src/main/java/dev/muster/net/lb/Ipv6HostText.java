@@ -29,6 +29,7 @@ record Ipv6HostText(String name) implements WrittenTable.Text<HostTable.State> {
                         type filter hook input priority filter - 10; policy accept;
                         ct state established,related accept
                         iifname %2$s reject with icmpv6 type admin-prohibited
+                        goto refusing
                     }
                     chain passing {
                         type filter hook forward priority filter - 10; policy accept;

@@ -30,7 +30,7 @@ public final class NftablesProbe {
             nftables.run(HostTable.whole(
                     "muster-probe",
                     new HostTable.State(
-                            new HostTable.Frame("lo", new InterfaceAddress(SAMPLE, 24), "lo", 4789),
+                            new HostTable.Frame("lo", new InterfaceAddress(SAMPLE, 24), "lo", 4789, false),
                             new TreeSet<>(Set.of(SAMPLE)),
                             new Balance<>(mesh),
                             new TreeMap<>(),

@@ -7,14 +7,17 @@ import dev.muster.net.lb.HostTable.Target;
 import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.PublishedPort;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The part of the host's table that leads published ports to containers, for one version of IP. Pure text. */
 record PortRules(IpVersion version, String name) {
+    private static final String SELECTOR = "meta l4proto . th dport";
+
     /**
-     * Packets for the host must jump to "local". A port that is bound to one address is ignored on all other addresses.
+     * The caller's chains send packets for the host to "local" before routing, and to "refusing" after it. A port that is bound to one address is ignored on all other addresses.
      * A connection that a task has not answered is forgotten after a second, just before the client retries, so the
      * retry can reach another task.
      */
@@ -25,6 +28,7 @@ record PortRules(IpVersion version, String name) {
                 table %1$s %2$s {
                     map published { type inet_proto . inet_service : verdict; }
                     map hostports { type inet_proto . inet_service : %3$s . inet_service; }
+                    %7$s
                     set unserved { type inet_proto . inet_service; }
                     set confined { type inet_proto . inet_service; }
                     set addressed { type %3$s . inet_proto . inet_service; }
@@ -39,7 +43,6 @@ record PortRules(IpVersion version, String name) {
                         dnat %1$s to meta l4proto . th dport map @hostports
                     }
                     chain refusing {
-                        type filter hook input priority filter - 10; policy accept;
                         %5$s
                         iifname != "%4$s" meta l4proto . th dport @unserved goto refused
                     }
@@ -55,7 +58,8 @@ record PortRules(IpVersion version, String name) {
                         version.addressType,
                         ingressLink,
                         elsewhere,
-                        SecondChance.chains(version, "iifname \"" + ingressLink + "\" "));
+                        SecondChance.chains(version, "iifname \"" + ingressLink + "\" "),
+                        SlotsText.map(version, SELECTOR));
     }
 
     String changes(State before, State after) {
@@ -87,7 +91,7 @@ record PortRules(IpVersion version, String name) {
         var key = protocol + " . " + port.port();
         var suffix = protocol + "-" + port.port();
         var match = "meta l4proto " + protocol + (protocol.equals("tcp") ? " ct timeout set \"unanswered\" " : " ");
-        var slots = new SlotsText(version, table, "port-" + suffix, "to-" + suffix, match);
+        var slots = new SlotsText(version, table, "port-" + suffix, SELECTOR, key, match);
         var before = change.before();
         var after = change.after();
         boolean refused = before != null && before.backends().isEmpty();
@@ -102,7 +106,7 @@ record PortRules(IpVersion version, String name) {
             }
         } else if (!SlotsText.empty(before)) {
             line(text, "delete element " + table + " published { " + key + " }");
-            slots.remove(text);
+            slots.remove(text, Objects.requireNonNull(before));
         }
         if (toRefuse && !refused) {
             line(text, "add element " + table + " unserved { " + key + " }");

@@ -5,6 +5,7 @@ import static dev.muster.net.lb.SlotsText.line;
 import dev.muster.net.link.RulesetGeneration;
 import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.Ipv4;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,10 +19,14 @@ import java.util.TreeSet;
  * retry can reach another task. A client that is its own backend would get an answer from itself, so such connections
  * get the node's address as source.
  *
+ * <p>Connection tracking misses the packets that take a shortcut. So data that looks unacknowledged must not shorten
+ * the five days of an idle connection.
+ *
  * <p>Not thread-safe: the owner of the network calls it.
  */
 public final class VipTable implements AutoCloseable {
     private static final String TABLE = "ip muster";
+    private static final String SELECTOR = "ip daddr";
 
     private final WrittenTable<State> table;
 
@@ -73,13 +78,14 @@ public final class VipTable implements AutoCloseable {
               map vips {
                 type ipv4_addr : verdict
               }
+              %s
               set selfcalls {
                 type ipv4_addr . ipv4_addr
               }
               ct timeout unanswered {
                 protocol tcp
                 l3proto ip
-                policy = { syn_sent : 1 }
+                policy = { syn_sent : 1, retrans : 432000, unack : 432000 }
               }
               chain arriving {
                 type nat hook prerouting priority dstnat; policy accept;
@@ -92,7 +98,8 @@ public final class VipTable implements AutoCloseable {
                 ip saddr . ip daddr @selfcalls snat to %s
               }
             }
-            """.formatted(TABLE, SecondChance.chains(IpVersion.V4, ""), state.node));
+            """.formatted(
+                TABLE, SlotsText.map(IpVersion.V4, SELECTOR), SecondChance.chains(IpVersion.V4, ""), state.node));
         text.append(changes(new State(state.node, Balance.empty(), Set.of()), state));
         return text.toString();
     }
@@ -111,7 +118,7 @@ public final class VipTable implements AutoCloseable {
         }
         for (var change : before.vips.changesTo(after.vips)) {
             var vip = change.key();
-            var slots = new SlotsText(IpVersion.V4, TABLE, "vip-" + vip.hex(), "to-" + vip.hex(), "");
+            var slots = new SlotsText(IpVersion.V4, TABLE, "vip-" + vip.hex(), SELECTOR, vip.toString(), "");
             boolean was = !SlotsText.empty(change.before());
             if (change.after() != null && !change.after().backends().isEmpty()) {
                 slots.follow(text, change.before(), change.after());
@@ -120,7 +127,7 @@ public final class VipTable implements AutoCloseable {
                 }
             } else if (was) {
                 line(text, "delete element " + TABLE + " vips { " + vip + " }");
-                slots.remove(text);
+                slots.remove(text, Objects.requireNonNull(change.before()));
             }
         }
         return text.toString();

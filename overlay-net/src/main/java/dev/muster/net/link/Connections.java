@@ -1,10 +1,12 @@
 package dev.muster.net.link;
 
 import dev.muster.net.plan.Ipv4;
-import dev.muster.net.plan.Ipv6Twin;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The kernel's table of translated connections. */
 public final class Connections {
@@ -26,6 +28,7 @@ public final class Connections {
     private static final int CTA_IP_V4_DST = 2;
     private static final int V6_AFTER_V4 = 2;
     private static final int CTA_PROTO_NUM = 1;
+    private static final byte TCP = 6;
     private static final byte UDP = 17;
 
     private Connections() {}
@@ -38,22 +41,31 @@ public final class Connections {
      * @return the number of forgotten flows
      */
     public static int forgetDatagrams(Set<Ipv4> gone) {
-        return forget(NetlinkRequest.Family.INET, gone);
+        return forget(NetlinkRequest.Family.INET, UDP, gone, Ipv4::octets);
     }
 
-    /** The same for flows to the IPv6 twins of the addresses. */
-    public static int forgetIpv6Datagrams(Set<Ipv4> gone) {
-        return forget(NetlinkRequest.Family.INET6, gone);
+    /** The same for flows to the IPv6 addresses that belong to these addresses. */
+    public static int forgetIpv6Datagrams(Set<Ipv4> gone, Function<Ipv4, byte[]> ipv6) {
+        return forget(NetlinkRequest.Family.INET6, UDP, gone, ipv6);
     }
 
-    private static int forget(int family, Set<Ipv4> gone) {
-        var request = new NetlinkRequest("list UDP flows", GET, 0)
+    /**
+     * Forgets the TCP connections that were translated to tasks on a lost host. Their clients give up without a last
+     * packet, and a new connection from the same port would be sent to the same task for days.
+     */
+    public static int forgetStreams(Set<Ipv4> lost) {
+        return forget(NetlinkRequest.Family.INET, TCP, lost, Ipv4::octets);
+    }
+
+    private static int forget(int family, byte transport, Set<Ipv4> gone, Function<Ipv4, byte[]> octets) {
+        var servers = gone.stream().map(octets).map(ByteBuffer::wrap).collect(Collectors.toSet());
+        var request = new NetlinkRequest("list flows", GET, 0)
                 .netfilter()
                 .family(family)
                 .nested(
                         CTA_TUPLE_ORIG,
                         tuple -> tuple.nested(
-                                CTA_TUPLE_PROTO, protocol -> protocol.attribute(CTA_PROTO_NUM, new byte[] {UDP})))
+                                CTA_TUPLE_PROTO, protocol -> protocol.attribute(CTA_PROTO_NUM, new byte[] {transport})))
                 .nested(
                         CTA_FILTER,
                         filter -> filter.attribute(CTA_FILTER_ORIG_FLAGS, FILTER_BY_PROTOCOL)
@@ -63,15 +75,15 @@ public final class Connections {
             for (var flow : socket.dump(request, NFGENMSG)) {
                 var asked = flow.bytes(CTA_TUPLE_ORIG);
                 var answered = flow.bytes(CTA_TUPLE_REPLY);
-                if (asked.isEmpty() || answered.isEmpty() || protocol(asked.get()) != UDP) {
+                if (asked.isEmpty() || answered.isEmpty() || protocol(asked.get()) != transport) {
                     continue;
                 }
                 // Untranslated flows have the address on both sides; they end with their endpoint.
                 boolean translated =
                         !Arrays.equals(address(asked.get(), CTA_IP_V4_DST), address(answered.get(), CTA_IP_V4_SRC));
                 var server = address(answered.get(), CTA_IP_V4_SRC);
-                if (translated && server.length == 4 && gone.contains(Ipv4.of(server))) {
-                    var deletion = new NetlinkRequest("forget a UDP flow to " + Ipv4.of(server), DELETE, 0)
+                if (translated && servers.contains(ByteBuffer.wrap(server))) {
+                    var deletion = new NetlinkRequest("forget a flow", DELETE, 0)
                             .netfilter()
                             .family(family)
                             .nested(CTA_TUPLE_ORIG, asked.get());
@@ -91,11 +103,9 @@ public final class Connections {
         return number == null ? 0 : number[0];
     }
 
-    /** A twin is given as its IPv4 address. */
     private static byte[] address(byte[] tuple, int which) {
         var none = new byte[0];
         var ip = NetlinkReply.attributes(NetlinkReply.attributes(tuple, 0).getOrDefault(CTA_TUPLE_IP, none), 0);
-        var address = ip.getOrDefault(which, ip.getOrDefault(which + V6_AFTER_V4, none));
-        return Ipv6Twin.of(address).map(twin -> twin.address().octets()).orElse(address);
+        return ip.getOrDefault(which, ip.getOrDefault(which + V6_AFTER_V4, none));
     }
 }

@@ -44,6 +44,8 @@ final class Libc {
     private static final MethodHandle UNSHARE = handle("unshare", JAVA_INT, JAVA_INT);
     private static final MethodHandle MOUNT = handle("mount", JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS);
     private static final MethodHandle UMOUNT2 = handle("umount2", JAVA_INT, ADDRESS, JAVA_INT);
+    // Variadic like open. The C library has no function for bpf(2).
+    private static final MethodHandle SYSCALL = handle("syscall", JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG);
     private static final MethodHandle STRERROR = LINKER.downcallHandle(
             LINKER.defaultLookup().findOrThrow("strerror"), FunctionDescriptor.of(ADDRESS, JAVA_INT));
 
@@ -175,6 +177,22 @@ final class Libc {
             var state = arena.allocate(CAPTURED);
             checked("umount " + target, state, (int)
                     UMOUNT2.invokeExact(state, arena.allocateFrom(target), MNT_DETACH));
+        } catch (Throwable e) {
+            throw rethrown(e);
+        }
+    }
+
+    /** Runs a command of bpf(2) that returns a descriptor. */
+    static int bpf(String what, int command, MemorySegment attributes) {
+        long number = switch (System.getProperty("os.arch", "")) {
+            case "amd64" -> 321;
+            case "aarch64" -> 280;
+            default -> throw new KernelException(what, Errno.EOPNOTSUPP, "unknown kind of processor");
+        };
+        try (var arena = Arena.ofConfined()) {
+            var state = arena.allocate(CAPTURED);
+            return checked(what, state, (int)
+                    (long) SYSCALL.invokeExact(state, number, (long) command, attributes, attributes.byteSize()));
         } catch (Throwable e) {
             throw rethrown(e);
         }

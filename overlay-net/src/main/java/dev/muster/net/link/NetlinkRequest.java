@@ -76,6 +76,12 @@ final class NetlinkRequest {
         return this;
     }
 
+    /** struct tcmsg. */
+    NetlinkRequest trafficControl(int index, int handle, int parent, int info) {
+        bytes.putInt(0).putInt(index).putInt(handle).putInt(parent).putInt(info);
+        return this;
+    }
+
     /** struct inet_diag_req_v2, for all sockets in one state. */
     NetlinkRequest sockets(int family, int protocol, int state) {
         bytes.put((byte) family)

@@ -40,7 +40,8 @@ public final class OverlayBridge implements AutoCloseable {
     private final Underlay underlay;
     private final NetworkNamespace namespace;
     private final NetlinkSocket socket;
-    /** Ports that an earlier daemon made may have other options. */
+    private final Shortcuts shortcuts;
+    /** Ports that an earlier daemon made may have other options and programs. */
     private boolean portsAreOurs;
 
     /**
@@ -63,19 +64,21 @@ public final class OverlayBridge implements AutoCloseable {
      */
     public record Observed(ForwardingState forwarding, SortedSet<Ipv4> held, SortedSet<Ipv4> plugged) {}
 
-    private OverlayBridge(Shape shape, Underlay underlay, NetworkNamespace namespace, NetlinkSocket socket) {
+    private OverlayBridge(
+            Shape shape, Underlay underlay, NetworkNamespace namespace, NetlinkSocket socket, Shortcuts shortcuts) {
         this.shape = shape;
         this.underlay = underlay;
         this.namespace = namespace;
         this.socket = socket;
+        this.shortcuts = shortcuts;
     }
 
     /** Makes the network; {@code host} is a socket in the host's namespace. */
     public static OverlayBridge create(
-            NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host) {
+            NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host, Shortcuts shortcuts) {
         pins.create(pin, inside -> true);
         try {
-            return adopt(pins, pin, shape, underlay, host);
+            return adopt(pins, pin, shape, underlay, host, shortcuts);
         } catch (RuntimeException e) {
             remove(pins, pin);
             throw e;
@@ -84,13 +87,13 @@ public final class OverlayBridge implements AutoCloseable {
 
     /** Takes over the pinned namespace, with the node's current address, and creates its missing parts. */
     public static OverlayBridge adopt(
-            NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host) {
+            NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host, Shortcuts shortcuts) {
         var namespace = pins.open(pin);
         var socket = namespace.call(() -> {
-            settings(shape);
+            BridgeSettings.write(!shape.ingress);
             return NetlinkSocket.open();
         });
-        var adopted = new OverlayBridge(shape, underlay, namespace, socket);
+        var adopted = new OverlayBridge(shape, underlay, namespace, socket, shortcuts);
         try {
             adopted.mend(host);
             adopted.readdress();
@@ -153,6 +156,9 @@ public final class OverlayBridge implements AutoCloseable {
             }
         }
         socket.execute(requests);
+        var ports = new TreeSet<>(links.tailMap(TUNNEL_INDEX).keySet());
+        ports.add(TUNNEL_INDEX);
+        any |= shortcuts.mend(socket, shape, TUNNEL_INDEX, ports, !portsAreOurs);
         portsAreOurs = true;
         return any;
     }
@@ -272,6 +278,7 @@ public final class OverlayBridge implements AutoCloseable {
             socket.execute(Links.veth(name, index, BRIDGE_INDEX, shape.mtu, container));
         }
         socket.execute(Links.port(name, options(index)));
+        shortcuts.hook(socket, index);
         hold(address);
     }
 
@@ -310,6 +317,7 @@ public final class OverlayBridge implements AutoCloseable {
                 shape.mtu,
                 new PeerEnd(host, link, 0, new Mac(shape.nodeAddress.address()))));
         socket.execute(Links.port(HOST_PORT, PortOptions.OVERLAY_MEMBER));
+        shortcuts.hook(socket, HOST_INDEX);
         holdHost();
     }
 
@@ -349,25 +357,5 @@ public final class OverlayBridge implements AutoCloseable {
         }
         stale.add(Addresses.add(BRIDGE_INDEX, shape.nodeAddress));
         socket.execute(stale);
-    }
-
-    /**
-     * The settings of the hidden namespace. To translate virtual addresses, routing must be on and bridged replies must
-     * pass the IPv4 hooks. A reply that conntrack considers out of window must still be translated, or the client
-     * resets its connection. The ingress network translates nothing here.
-     */
-    private static void settings(Shape shape) {
-        boolean translates = !shape.ingress;
-        Sysctl.writeIfPresent("ipv6/conf/all/disable_ipv6", 1);
-        Sysctl.writeIfPresent("ipv6/conf/default/disable_ipv6", 1);
-        Sysctl.write("ipv4/ip_forward", translates ? 1 : 0);
-        for (var scope : List.of("all", "default")) {
-            Sysctl.write("ipv4/conf/" + scope + "/send_redirects", 0);
-            Sysctl.write("ipv4/conf/" + scope + "/rp_filter", 0);
-        }
-        Sysctl.write("bridge/bridge-nf-call-iptables", translates ? 1 : 0);
-        Sysctl.write("bridge/bridge-nf-call-ip6tables", 0);
-        Sysctl.write("bridge/bridge-nf-call-arptables", 0);
-        Sysctl.writeIfPresent("netfilter/nf_conntrack_tcp_be_liberal", 1);
     }
 }

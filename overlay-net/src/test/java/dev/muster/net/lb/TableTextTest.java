@@ -41,8 +41,8 @@ final class TableTextTest {
                         vips(balance(VIP, slots(0, "10.0.1.11", "10.0.1.12"))),
                         vips(balance(VIP, slots(0, "10.0.1.11", "10.0.1.13")))))
                 .isEqualTo("""
-                    delete element ip muster to-0a000164 { 1 }
-                    add element ip muster to-0a000164 { 1 : 10.0.1.13 }
+                    delete element ip muster slots { 10.0.1.100 . 1 }
+                    add element ip muster slots { 10.0.1.100 . 1 : 10.0.1.13 }
                     """);
     }
 
@@ -53,9 +53,9 @@ final class TableTextTest {
                         vips(balance(VIP, slots(0, "10.0.1.11", "10.0.1.12")), "10.0.1.12")))
                 .isEqualTo("""
                     add element ip muster selfcalls { 10.0.1.12 . 10.0.1.12 }
-                    add element ip muster to-0a000164 { 1 : 10.0.1.12 }
+                    add element ip muster slots { 10.0.1.100 . 1 : 10.0.1.12 }
                     flush chain ip muster vip-0a000164
-                    add rule ip muster vip-0a000164 dnat to numgen inc mod 2 map @to-0a000164
+                    add rule ip muster vip-0a000164 dnat to ip daddr . numgen inc mod 2 map @slots
                     """);
     }
 
@@ -64,24 +64,23 @@ final class TableTextTest {
         var none = vips(balance(VIP, slots(0)));
         var one = vips(balance(VIP, slots(0, "10.0.1.11")));
         assertThat(VipTable.changes(none, one)).isEqualTo("""
-            add map ip muster to-0a000164 { typeof numgen inc mod 2 : ip daddr; }
             add chain ip muster vip-0a000164
-            add element ip muster to-0a000164 { 0 : 10.0.1.11 }
-            add rule ip muster vip-0a000164 dnat to numgen inc mod 1 map @to-0a000164
+            add element ip muster slots { 10.0.1.100 . 0 : 10.0.1.11 }
+            add rule ip muster vip-0a000164 dnat to ip daddr . numgen inc mod 1 map @slots
             add element ip muster vips { 10.0.1.100 : goto vip-0a000164 }
             """);
         assertThat(VipTable.changes(one, none)).isEqualTo("""
             delete element ip muster vips { 10.0.1.100 }
             flush chain ip muster vip-0a000164
             delete chain ip muster vip-0a000164
-            delete map ip muster to-0a000164
+            delete element ip muster slots { 10.0.1.100 . 0 }
             """);
         assertThat(VipTable.changes(vips(Balance.empty()), none)).isEmpty();
     }
 
     private static HostTable.State host(Balance<PublishedPort> mesh, Map<PublishedPort, HostTable.Target> hostPorts) {
         return new HostTable.State(
-                new HostTable.Frame("mu-egress", InterfaceAddress.parse("172.18.0.1/16"), "mu-ingress", 4789),
+                new HostTable.Frame("mu-egress", InterfaceAddress.parse("172.18.0.1/16"), "mu-ingress", 4789, true),
                 new TreeSet<>(Set.of(Ipv4.parse("10.88.0.2"))),
                 mesh,
                 new TreeMap<>(hostPorts),
@@ -97,15 +96,14 @@ final class TableTextTest {
             delete element ip muster-mu published { tcp . 80 }
             flush chain ip muster-mu port-tcp-80
             delete chain ip muster-mu port-tcp-80
-            delete map ip muster-mu to-tcp-80
+            delete element ip muster-mu slots { tcp . 80 . 0 }
             add element ip muster-mu unserved { tcp . 80 }
             """);
         assertThat(HostTable.changes("muster-mu", unserved, served)).isEqualTo("""
             delete element ip muster-mu unserved { tcp . 80 }
-            add map ip muster-mu to-tcp-80 { typeof numgen inc mod 2 : ip daddr; }
             add chain ip muster-mu port-tcp-80
-            add element ip muster-mu to-tcp-80 { 0 : 10.0.0.11 }
-            add rule ip muster-mu port-tcp-80 meta l4proto tcp ct timeout set "unanswered" dnat to numgen inc mod 1 map @to-tcp-80:8080
+            add element ip muster-mu slots { tcp . 80 . 0 : 10.0.0.11 }
+            add rule ip muster-mu port-tcp-80 meta l4proto tcp ct timeout set "unanswered" dnat to meta l4proto . th dport . numgen inc mod 1 map @slots:8080
             add element ip muster-mu published { tcp . 80 : goto port-tcp-80 }
             """);
     }
@@ -118,7 +116,7 @@ final class TableTextTest {
                         host(balance(HTTP, slots(9090, "10.0.0.11")), Map.of())))
                 .isEqualTo("""
                     flush chain ip muster-mu port-tcp-80
-                    add rule ip muster-mu port-tcp-80 meta l4proto tcp ct timeout set "unanswered" dnat to numgen inc mod 1 map @to-tcp-80:9090
+                    add rule ip muster-mu port-tcp-80 meta l4proto tcp ct timeout set "unanswered" dnat to meta l4proto . th dport . numgen inc mod 1 map @slots:9090
                     """);
     }
 

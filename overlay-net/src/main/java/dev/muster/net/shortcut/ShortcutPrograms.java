@@ -1,0 +1,287 @@
+package dev.muster.net.shortcut;
+
+import static dev.muster.net.shortcut.Assembler.Comparison.DIFFERENT;
+import static dev.muster.net.shortcut.Assembler.Comparison.EQUAL;
+import static dev.muster.net.shortcut.Assembler.Comparison.GREATER;
+import static dev.muster.net.shortcut.Assembler.Register.R0;
+import static dev.muster.net.shortcut.Assembler.Register.R1;
+import static dev.muster.net.shortcut.Assembler.Register.R2;
+import static dev.muster.net.shortcut.Assembler.Register.R3;
+import static dev.muster.net.shortcut.Assembler.Register.R4;
+import static dev.muster.net.shortcut.Assembler.Register.R5;
+import static dev.muster.net.shortcut.Assembler.Register.R6;
+import static dev.muster.net.shortcut.Assembler.Register.R7;
+import static dev.muster.net.shortcut.Assembler.Register.R8;
+import static dev.muster.net.shortcut.Assembler.Register.R9;
+import static dev.muster.net.shortcut.Assembler.Register.STACK;
+import static dev.muster.net.shortcut.Assembler.Size.BYTE;
+import static dev.muster.net.shortcut.Assembler.Size.INT;
+import static dev.muster.net.shortcut.Assembler.Size.LONG;
+import static dev.muster.net.shortcut.Assembler.Size.SHORT;
+
+import dev.muster.net.shortcut.Assembler.Field;
+import java.time.Duration;
+
+/**
+ * Two programs that watch what the bridge does with one packet of a TCP connection, and then do the same with the next
+ * packets themselves. They decide nothing, so a network works the same without them.
+ *
+ * <p>A <em>flow</em> is one direction of a connection. Its <em>way</em> is the port by which its packets leave the
+ * bridge, and the addresses that they have then. {@link #entering} runs when a packet arrives at a port. If the flow's
+ * way is known and fresh, it sends the packet there. If the way has expired, it leaves a note and lets the packet
+ * cross the bridge. {@link #leaving} then finds the note, on the same processor, and stores the new way.
+ *
+ * <p>A flow has no way during its first {@link #VALIDITY}, nor for the same time after SYN, FIN or RST. So connection
+ * tracking sees every start and end, and a new connection never inherits the way of an old one.
+ *
+ * @param vni tells the networks apart, which share the maps
+ * @param tunnel the index of the VXLAN device; all other ports are ends of veth pairs
+ * @param ways the descriptor of a hash map from flow to way
+ * @param notes the descriptor of an array with one note per processor
+ * @param tracked whether the bridge's namespace tracks connections
+ * @param intoPeer whether packets go straight to the container's end of a veth pair
+ */
+public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean tracked, boolean intoPeer) {
+    public static final int FLOW_BYTES = 24;
+    public static final int WAY_BYTES = 24;
+    public static final int NOTE_BYTES = 32;
+
+    /** Below TCP's shortest retransmission timeout (200 ms), so that a repeated packet always crosses the bridge. */
+    private static final Duration VALIDITY = Duration.ofMillis(100);
+
+    // Functions of the kernel, see bpf-helpers(7).
+    private static final int MAP_LOOKUP_ELEM = 1;
+    private static final int MAP_UPDATE_ELEM = 2;
+    private static final int SKB_STORE_BYTES = 9;
+    private static final int L3_CSUM_REPLACE = 10;
+    private static final int L4_CSUM_REPLACE = 11;
+    private static final int CLONE_REDIRECT = 13;
+    private static final int REDIRECT = 23;
+    private static final int SKB_LOAD_BYTES = 26;
+    private static final int CSUM_DIFF = 28;
+    private static final int SKB_CHANGE_TYPE = 32;
+    private static final int REDIRECT_PEER = 155;
+    private static final int KTIME_GET_COARSE_NS = 160;
+
+    private static final int BPF_NOEXIST = 1;
+    private static final int BPF_F_PSEUDO_HDR = 0x10;
+    private static final int BPF_F_INGRESS = 1;
+    private static final int PACKET_HOST = 0;
+    private static final int TC_ACT_OK = 0;
+    private static final int TC_ACT_SHOT = 2;
+
+    // R6 points at the packet's struct __sk_buff.
+    private static final Field MARK = new Field(R6, 8, INT);
+    private static final Field HAS_VLAN = new Field(R6, 20, INT);
+    private static final Field PORT = new Field(R6, 40, INT);
+
+    // Positions in a frame with an IPv4 header without options.
+    private static final int AT_MAC_END = 2;
+    private static final int AT_IP_CHECKSUM = 24;
+    private static final int AT_ADDRESSES = 26;
+    private static final int AT_TCP_SEQUENCE = 38;
+    private static final int AT_TCP_CHECKSUM = 50;
+    private static final int HEADERS_BYTES = 50;
+    /** From the sequence number to the window. */
+    private static final int CHANGED_BYTES = 12;
+
+    // The copy of the headers on the stack. It starts where the IP header is aligned.
+    private static final int HEADERS = -62;
+    private static final Field MAC_START = new Field(STACK, HEADERS, SHORT);
+    private static final Field MAC_END = new Field(STACK, HEADERS + AT_MAC_END, INT);
+    private static final Field VERSION = new Field(STACK, HEADERS + 14, BYTE);
+    private static final Field FRAGMENT = new Field(STACK, HEADERS + 20, SHORT);
+    private static final Field PROTOCOL = new Field(STACK, HEADERS + 23, BYTE);
+    private static final Field SOURCE = new Field(STACK, HEADERS + AT_ADDRESSES, INT);
+    private static final Field DESTINATION = new Field(STACK, HEADERS + 30, INT);
+    private static final Field TCP_PORTS = new Field(STACK, HEADERS + 34, INT);
+    private static final Field TCP_NUMBERS = new Field(STACK, HEADERS + AT_TCP_SEQUENCE, LONG);
+    private static final Field TCP_SEQUENCE_START = new Field(STACK, HEADERS + AT_TCP_SEQUENCE, BYTE);
+    private static final Field TCP_FLAGS_WORD = new Field(STACK, HEADERS + 46, INT);
+    private static final Field TCP_FLAGS = new Field(STACK, HEADERS + 47, BYTE);
+
+    // Three fields replace the start of the copied IP header. With the addresses and ports after them they name the
+    // flow. They include port and hardware address, so that no container can set the way of another one's flow.
+    private static final Field FLOW = new Field(STACK, HEADERS + 14, INT);
+    private static final Field FLOW_PORT = new Field(STACK, HEADERS + 18, INT);
+    private static final Field FLOW_MAC_END = new Field(STACK, HEADERS + 22, INT);
+
+    private static final int NEW_WAY = -88;
+    private static final Field NOTE_INDEX = new Field(STACK, -4, INT);
+
+    // R8 points at a way. It is changed in place: the kernel reuses a replaced element while others may still read it.
+    private static final Field WAY_END = new Field(R8, 0, LONG);
+    private static final Field WAY_PORT = new Field(R8, 8, INT);
+    private static final Field WAY_MAC_END = new Field(R8, 12, INT);
+    private static final Field WAY_SOURCE = new Field(R8, 16, INT);
+    private static final Field WAY_DESTINATION = new Field(R8, 20, INT);
+
+    // R9 points at the note: a flow, and the sequence numbers of the packet that is crossing the bridge.
+    private static final Field NOTE_VNI = new Field(R9, 0, INT);
+    private static final Field NOTE_TCP_PORTS = new Field(R9, 20, INT);
+    private static final Field NOTE_TCP_NUMBERS = new Field(R9, 24, LONG);
+
+    // Values of the headers, as a little-endian machine reads them.
+    private static final int OUR_MAC_START = 0x4202;
+    private static final int IPV4_WITHOUT_OPTIONS = 0x45;
+    private static final int FRAGMENTED = 0xff3f;
+    private static final int TCP = 6;
+    private static final int FIN_SYN_RST = 0x07;
+    private static final int RST = 0x04;
+    private static final int FIN_ACK = 0x11;
+
+    /** Marks a packet that only connection tracking may see. */
+    private static final int FOR_TRACKING = 0x4d;
+
+    /** In place of a suspended way's hardware address: the flow's reset has been announced. */
+    private static final int ANNOUNCED = 1;
+
+    private static final String PASS = "pass";
+    private static final String DROP = "drop";
+
+    /** The program for IPv4 packets that arrive at a port. R7 holds the time. */
+    public byte[] entering() {
+        var code = new Assembler().set(R6, R1);
+        readHeaders(code);
+        code.set(FLOW, vni).set(FLOW_PORT, PORT).set(FLOW_MAC_END, MAC_END);
+        code.call(KTIME_GET_COARSE_NS).set(R7, R0);
+        findWay(code, FLOW, "unknown");
+        code.set(R1, TCP_FLAGS).and(R1, FIN_SYN_RST).jumpIf(R1, DIFFERENT, 0, "suspend");
+        code.set(R1, WAY_END).jumpIf(R7, GREATER, R1, "expired");
+        code.set(R7, WAY_PORT).jumpIf(R7, EQUAL, 0, PASS);
+        translate(code);
+        send(code);
+
+        addFlow(code.label("unknown"));
+        code.set(R1, TCP_FLAGS).and(R1, RST).jumpIf(R1, EQUAL, 0, PASS);
+        findWay(code, FLOW, PASS);
+
+        code.label("suspend").set(WAY_PORT, 0).add(R7, validity()).set(WAY_END, R7);
+        code.set(R9, WAY_MAC_END).set(WAY_MAC_END, 0);
+        if (tracked) {
+            announceReset(code);
+        }
+        code.set(R0, TC_ACT_OK).exit();
+
+        findNote(code.label("expired"));
+        for (int at = 0; at < NOTE_BYTES; at += Long.BYTES) {
+            code.set(new Field(R9, at, LONG), new Field(STACK, FLOW.offset() + at, LONG));
+        }
+        code.label(PASS).set(R0, TC_ACT_OK).exit();
+        return code.label(DROP).set(R0, TC_ACT_SHOT).exit().bytes();
+    }
+
+    /** The program for IPv4 packets that leave by a port. A flow whose TCP ports were changed gets no way. */
+    public byte[] leaving() {
+        var code = new Assembler().set(R6, R1);
+        code.jumpIf(MARK, EQUAL, FOR_TRACKING, DROP);
+        findNote(code);
+        code.jumpIf(NOTE_VNI, DIFFERENT, vni, PASS);
+        readHeaders(code);
+        code.jumpIf(TCP_PORTS, DIFFERENT, NOTE_TCP_PORTS, "done");
+        code.jumpIf(TCP_NUMBERS, DIFFERENT, NOTE_TCP_NUMBERS, "done");
+        findWay(code, NOTE_VNI, "done");
+        code.set(WAY_MAC_END, MAC_END).set(WAY_SOURCE, SOURCE).set(WAY_DESTINATION, DESTINATION);
+        code.set(WAY_PORT, PORT).call(KTIME_GET_COARSE_NS).add(R0, validity()).set(WAY_END, R0);
+        code.label("done").set(NOTE_VNI, 0);
+        code.label(PASS).set(R0, TC_ACT_OK).exit();
+        return code.label(DROP).set(R0, TC_ACT_SHOT).exit().bytes();
+    }
+
+    /** Copies the headers to the stack, and lets everything pass that is not plain TCP for one of our addresses. */
+    private static void readHeaders(Assembler code) {
+        code.jumpIf(HAS_VLAN, DIFFERENT, 0, PASS);
+        code.set(R1, R6).set(R2, 0).pointAt(R3, MAC_START).set(R4, HEADERS_BYTES);
+        code.call(SKB_LOAD_BYTES).jumpIf(R0, DIFFERENT, 0, PASS);
+        code.jumpIf(PROTOCOL, DIFFERENT, TCP, PASS);
+        code.jumpIf(VERSION, DIFFERENT, IPV4_WITHOUT_OPTIONS, PASS);
+        code.jumpIf(MAC_START, DIFFERENT, OUR_MAC_START, PASS);
+        code.set(R1, FRAGMENT).and(R1, FRAGMENTED).jumpIf(R1, DIFFERENT, 0, PASS);
+    }
+
+    private void findWay(Assembler code, Field flow, String otherwise) {
+        code.pointAtMap(R1, ways).pointAt(R2, flow).call(MAP_LOOKUP_ELEM);
+        code.jumpIf(R0, EQUAL, 0, otherwise).set(R8, R0);
+    }
+
+    /** Adds the flow, without a way for now. */
+    private void addFlow(Assembler code) {
+        code.set(R1, R7).add(R1, validity()).set(new Field(STACK, NEW_WAY, LONG), R1);
+        for (int at = Long.BYTES; at < WAY_BYTES; at += Long.BYTES) {
+            code.set(new Field(STACK, NEW_WAY + at, LONG), 0);
+        }
+        code.pointAtMap(R1, ways).pointAt(R2, FLOW).pointAt(R3, new Field(STACK, NEW_WAY, LONG));
+        code.set(R4, BPF_NOEXIST).call(MAP_UPDATE_ELEM);
+    }
+
+    /**
+     * Connection tracking believes a reset only if it knows the sequence number, or if the connection is closing. It
+     * has missed packets, so it would keep the connection for days. Therefore a copy of the reset arrives at the port
+     * again, and the packet itself goes ahead as a FIN, which {@link #leaving} drops. The FIN's sequence number is far
+     * off, so that no container would accept it. R9 tells whether this packet is the copy.
+     */
+    private static void announceReset(Assembler code) {
+        code.set(R1, TCP_FLAGS).and(R1, RST).jumpIf(R1, EQUAL, 0, PASS).jumpIf(R9, EQUAL, ANNOUNCED, PASS);
+        code.set(WAY_MAC_END, ANNOUNCED).set(R1, R6).set(R2, PORT).set(R3, BPF_F_INGRESS);
+        code.call(CLONE_REDIRECT).jumpIf(R0, DIFFERENT, 0, PASS);
+        var before = new Field(STACK, NEW_WAY, LONG);
+        code.set(before, TCP_NUMBERS).set(new Field(STACK, NEW_WAY + Long.BYTES, INT), TCP_FLAGS_WORD);
+        code.set(R1, TCP_SEQUENCE_START)
+                .flip(R1, 0x80)
+                .set(TCP_SEQUENCE_START, R1)
+                .set(TCP_FLAGS, FIN_ACK);
+        code.pointAt(R1, before)
+                .set(R2, CHANGED_BYTES)
+                .pointAt(R3, TCP_NUMBERS)
+                .set(R4, CHANGED_BYTES)
+                .set(R5, 0);
+        code.call(CSUM_DIFF).set(R9, R0);
+        correct(code, L4_CSUM_REPLACE, AT_TCP_CHECKSUM, 0);
+        write(code, AT_TCP_SEQUENCE, TCP_NUMBERS, CHANGED_BYTES);
+        code.set(R1, FOR_TRACKING).set(MARK, R1);
+    }
+
+    private void findNote(Assembler code) {
+        code.set(NOTE_INDEX, 0).pointAtMap(R1, notes).pointAt(R2, NOTE_INDEX).call(MAP_LOOKUP_ELEM);
+        code.jumpIf(R0, EQUAL, 0, PASS).set(R9, R0);
+    }
+
+    /** Gives the packet the addresses of its way. R9 holds the difference for both checksums. */
+    private static void translate(Assembler code) {
+        code.jumpIf(MAC_END, EQUAL, WAY_MAC_END, "addresses");
+        write(code, AT_MAC_END, WAY_MAC_END, Integer.BYTES);
+        code.label("addresses").jumpIf(SOURCE, DIFFERENT, WAY_SOURCE, "changed");
+        code.jumpIf(DESTINATION, EQUAL, WAY_DESTINATION, "translated");
+        code.label("changed").pointAt(R1, SOURCE).set(R2, Long.BYTES);
+        code.pointAt(R3, WAY_SOURCE).set(R4, Long.BYTES).set(R5, 0);
+        code.call(CSUM_DIFF).set(R9, R0);
+        correct(code, L4_CSUM_REPLACE, AT_TCP_CHECKSUM, BPF_F_PSEUDO_HDR);
+        correct(code, L3_CSUM_REPLACE, AT_IP_CHECKSUM, 0);
+        write(code, AT_ADDRESSES, WAY_SOURCE, Long.BYTES);
+        code.label("translated");
+    }
+
+    private static void correct(Assembler code, int function, int position, int flags) {
+        code.set(R1, R6).set(R2, position).set(R3, 0).set(R4, R9).set(R5, flags);
+        code.call(function).jumpIf(R0, DIFFERENT, 0, DROP);
+    }
+
+    private static void write(Assembler code, int position, Field from, int bytes) {
+        code.set(R1, R6).set(R2, position).pointAt(R3, from).set(R4, bytes).set(R5, 0);
+        code.call(SKB_STORE_BYTES).jumpIf(R0, DIFFERENT, 0, DROP);
+    }
+
+    /** Sends the packet to the port in R7. A packet that skips a veth pair must be marked as meant for the receiver. */
+    private void send(Assembler code) {
+        if (intoPeer) {
+            code.jumpIf(R7, EQUAL, tunnel, "port");
+            code.set(R1, R6).set(R2, PACKET_HOST).call(SKB_CHANGE_TYPE);
+            code.set(R1, R7).set(R2, 0).call(REDIRECT_PEER).exit();
+        }
+        code.label("port").set(R1, R7).set(R2, 0).call(REDIRECT).exit();
+    }
+
+    private static int validity() {
+        return Math.toIntExact(VALIDITY.toNanos());
+    }
+}

@@ -1,0 +1,192 @@
+package dev.muster.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.net.link.Lab;
+import dev.muster.net.link.NetworkNamespace;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Busy connections skip the bridge, and nobody can tell the difference. */
+final class ShortcutKernelTest {
+    private static final String VIP = "10.0.1.100";
+    private static final int EXCHANGES = 200;
+
+    private ThreeHosts cluster;
+    private NetworkNamespace web1;
+    private NetworkNamespace web2;
+    private NetworkNamespace inner;
+    private NetworkNamespace front;
+
+    @BeforeEach
+    void aClientBesideOneOfTwoTasks() {
+        cluster = new ThreeHosts();
+        web1 = cluster.web("a", "web1", 11);
+        web2 = cluster.web("b", "web2", 12);
+        inner = cluster.bystander("a", "inner", 20, "front");
+        front = cluster.hidden("a", "net-front");
+        Lab.shell(front, "nft 'table ip watch { chain bridged { type filter hook forward priority 0; counter; }; }'");
+    }
+
+    @AfterEach
+    void nothingRemains() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private long bridged() {
+        return Long.parseLong(Lab.shell(front, "nft list table ip watch | awk '$1 == \"counter\" { print $3 }'")
+                .strip());
+    }
+
+    /** Uses a connection until hardly any of its packets cross the bridge. Every answer must be the expected one. */
+    private void hurry(Traffic.Call call, String answer) {
+        Traffic.until("the connection takes the shortcut to " + answer, () -> {
+            long before = bridged();
+            for (int i = 0; i < EXCHANGES; i++) {
+                assertThat(call.ask()).isEqualTo(answer);
+            }
+            return bridged() - before < EXCHANGES / 10;
+        });
+    }
+
+    private void everyPathTakesTheShortcut() {
+        for (var server : List.of("web1", "web2")) {
+            try (var byVip = cluster.callUntil(server, inner, VIP, 8080);
+                    var direct = Traffic.call(inner, server.equals("web1") ? "10.0.1.11" : "10.0.1.12", 8080)) {
+                hurry(byVip, server + " 10.0.1.20");
+                hurry(direct, server + " 10.0.1.20");
+            }
+        }
+        try (var own = cluster.callUntil("web1", web1, VIP, 8080)) {
+            hurry(own, "web1 10.0.1.2");
+        }
+    }
+
+    @Test
+    void checksumsAreRightWhoeverComputesThem() {
+        // The links between the hosts compute them after the translation, and the containers before it.
+        cluster.hosts.values().forEach(host -> Lab.shell(host, "ethtool -K eth0 tx off"));
+        everyPathTakesTheShortcut();
+        Lab.shell(inner, "ethtool -K eth0 tx off");
+        List.of(web1, web2).forEach(task -> Lab.shell(task, "ethtool -K eth1 tx off"));
+        everyPathTakesTheShortcut();
+        for (var container : List.of(inner, web1, web2)) {
+            assertThat(Lab.shell(container, "nstat -as TcpInCsumErrors IpExtInCsumErrors IpInHdrErrors"))
+                    .doesNotContain("Errors");
+        }
+    }
+
+    @Test
+    void aNewConnectionFromTheSamePortGoesToItsOwnTask() {
+        // Frees the port as soon as its connection has ended.
+        Lab.shell(inner, "sysctl net.ipv4.tcp_max_tw_buckets=0");
+        var answers = new TreeSet<String>();
+        for (int i = 0; i < 4; i++) {
+            var call = Traffic.call(inner, 20000, VIP, 8080);
+            var answer = call.ask();
+            answers.add(answer);
+            hurry(call, answer);
+            // Renews the way just before the connection ends.
+            assertThat(call.ask()).isEqualTo(answer);
+            call.finish();
+        }
+        assertThat(answers).containsExactly("web1 10.0.1.20", "web2 10.0.1.20");
+    }
+
+    @Test
+    void aConnectionThatBecomesIdleIsRememberedForDaysUntilItIsReset() {
+        try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
+            hurry(call, "web2 10.0.1.20");
+            assertThat(secondsLeft()).isGreaterThan(4 * 24 * 3600);
+            call.abort();
+            assertThat(secondsLeft()).isLessThanOrEqualTo(10);
+        }
+    }
+
+    @Test
+    void aResetOfTheServerEndsTheConnectionForBothSides() {
+        List.of(inner, web2)
+                .forEach(end -> Lab.shell(end, "ethtool -K " + (end == web2 ? "eth1" : "eth0") + " tx off"));
+        try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
+            hurry(call, "web2 10.0.1.20");
+            Lab.shell(
+                    web2,
+                    "nft 'table ip end { chain in { type filter hook input priority 0; tcp dport 8080 reject with tcp reset; }; }'");
+            assertThat(call.ask()).contains("reset");
+            assertThat(secondsLeft()).isLessThanOrEqualTo(10);
+        }
+    }
+
+    @Test
+    void connectionsToALostHostAreForgottenWhenItsTaskIsGivenUp() {
+        try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
+            hurry(call, "web2 10.0.1.20");
+            cluster.silence("b", "a");
+            assertThat(secondsLeft()).isPositive();
+            cluster.tables.task("front", "web2", "s1", "b", "10.0.1.12/24", false);
+            cluster.overlays.get("a").program(cluster.tables.of("a"));
+            assertThat(secondsLeft()).isZero();
+        }
+    }
+
+    /** How long the kernel will remember the connection to web2. */
+    private int secondsLeft() {
+        return Integer.parseInt(Lab.shell(
+                        front,
+                        "awk '/ tcp .*src=10.0.1.12/ { left = $5 } END { print left + 0 }' /proc/net/nf_conntrack")
+                .strip());
+    }
+
+    @Test
+    void theContainersStatisticsCountEveryPacket() {
+        try (var call = Traffic.call(inner, "10.0.1.12", 8080)) {
+            hurry(call, "web2 10.0.1.20");
+            var counts = Lab.shell(
+                    inner, "nstat -as TcpInSegs | awk 'NR > 1 { print $2 }'; awk '/eth0:/ { print $3 }' /proc/net/dev");
+            var segmentsAndPackets = counts.lines().map(Integer::parseInt).toList();
+            assertThat(segmentsAndPackets.getLast()).isGreaterThanOrEqualTo(segmentsAndPackets.getFirst());
+        }
+    }
+
+    @Test
+    void shortcutsComeBackAndOutliveTheDaemon() {
+        var accidents = List.of(
+                "tc qdisc delete dev p0a000114 clsact",
+                "tc filter delete block 1",
+                "tc filter delete block 2",
+                "ip link delete vx0",
+                "ip link delete p0a000114");
+        try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
+            for (var accident : accidents) {
+                Lab.shell(front, accident);
+                cluster.overlays.get("a").look();
+                hurry(call, "web2 10.0.1.20");
+            }
+            cluster.overlays.get("a").close();
+            hurry(call, "web2 10.0.1.20");
+            cluster.start("a");
+            cluster.program();
+            hurry(call, "web2 10.0.1.20");
+        }
+    }
+
+    @Test
+    void tunnelsAreTrackedOnlyOnceAnotherFirewallMayNeedIt() {
+        var host = cluster.hosts.get("b");
+        assertThat(Traffic.ask(inner, "10.0.1.12", 8080)).startsWith("web2");
+        assertThat(Lab.shell(host, "cat /proc/net/nf_conntrack")).doesNotContain("dport=4789");
+
+        Lab.shell(host, "iptables -A INPUT -p udp -m state --state NEW,ESTABLISHED -j ACCEPT; iptables -P INPUT DROP");
+        cluster.overlays.get("b").look();
+        assertThat(Traffic.ask(inner, "10.0.1.12", 8080)).startsWith("web2");
+
+        Lab.shell(host, "nft flush ruleset");
+        cluster.overlays.get("b").look();
+        assertThat(Lab.tables(host)).contains("chain screening").doesNotContain("notrack");
+    }
+}
