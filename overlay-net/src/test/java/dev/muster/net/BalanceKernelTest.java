@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
-import dev.muster.net.link.Capture;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,12 +19,13 @@ final class BalanceKernelTest {
 
     private ThreeHosts cluster;
     private NetworkNamespace web1;
+    private NetworkNamespace web2;
 
     @BeforeEach
     void twoTasks() {
         cluster = new ThreeHosts();
         web1 = cluster.web("a", "web1", 11);
-        cluster.web("b", "web2", 12);
+        web2 = cluster.web("b", "web2", 12);
     }
 
     @AfterEach
@@ -86,20 +82,33 @@ final class BalanceKernelTest {
     }
 
     @Test
-    void anSctpInitReachesTheTargetPort() {
-        publish(ClusterTables.port(PortProtocol.PROTOCOL_SCTP, 3868, 2905));
-        // RFC 9260: ports 20000 and 3868, no tag yet, the checksum, and an INIT chunk.
-        var init = HexFormat.of().parseHex("4e200f1c0000000000000000" + "0100001400000001000100000001000100000001");
-        var sum = new CRC32C();
-        sum.update(init);
-        ByteBuffer.wrap(init).order(ByteOrder.LITTLE_ENDIAN).putInt(8, (int) sum.getValue());
-        try (var inside = Capture.open(web1)) {
-            Lab.sendRaw(cluster.client, 132, "10.88.0.3", init);
-            var clientToTask = "0a580009" + "0a00000b" + "4e20" + "0b59";
-            Traffic.until(
-                    "it arrives",
-                    () -> inside.raw().stream()
-                            .anyMatch(frame -> HexFormat.of().formatHex(frame).contains(clientToTask)));
+    void sctpAssociationsAreBalancedByPublishedPort() {
+        publish(ClusterTables.port(PortProtocol.PROTOCOL_SCTP, 3868, Sctp.ECHO_PORT));
+        eachServesOneAssociation(List.of(web1, web2), cluster.client, "10.88.0.3", 3868, ThreeHosts.CLIENT);
+    }
+
+    /** The containers have one address each, because usrsctp chooses its source address without regard to routes. */
+    @Test
+    void sctpAssociationsAreBalancedByVirtualAddress() {
+        var servers = List.of(cluster.bystander("a", "one", 31, "back"), cluster.bystander("b", "other", 32, "back"));
+        cluster.tables
+                .service("back", "s2", "signals", "10.0.2.101", List.of())
+                .task("back", "one", "s2", "a", "10.0.2.31/24", true)
+                .task("back", "other", "s2", "b", "10.0.2.32/24", true);
+        var inner = cluster.bystander("b", "inner", 20, "back");
+        eachServesOneAssociation(servers, inner, "10.0.2.101", Sctp.ECHO_PORT, "10.0.2.20");
+    }
+
+    private void eachServesOneAssociation(
+            List<NetworkNamespace> servers, NetworkNamespace client, String address, int port, String clientAddress) {
+        try (var one = Sctp.echoServer(
+                        servers.getFirst(), cluster.lab.directory().resolve("one"));
+                var other = Sctp.echoServer(
+                        servers.getLast(), cluster.lab.directory().resolve("other"))) {
+            Sctp.exchange(client, address, port);
+            Sctp.exchange(client, address, port);
+            assertThat(List.of(one.output(), other.output()))
+                    .allSatisfy(output -> assertThat(output).contains(clientAddress));
         }
     }
 

@@ -143,7 +143,7 @@ public final class SandboxTable {
      * another host gets its answers through that host. A packet without a mark comes from another container and is
      * dropped, so services that publish a port cannot reach each other this way.
      *
-     * <p>A UDP server that is bound to no address answers from the address of the route to the client, which is that of
+     * <p>A UDP or SCTP server that is bound to no address answers from the address of the route to the client, which is that of
      * the egress link. So the packets of such a client are translated to that address.
      */
     private static String frame(Ingress on) {
@@ -162,7 +162,7 @@ public final class SandboxTable {
               }
               chain answering {
                 type nat hook prerouting priority dstnat; policy accept;
-                iifname "%2$s" meta l4proto udp fib saddr oifname "%5$s" dnat to %6$s
+                iifname "%2$s" meta l4proto { udp, sctp } fib saddr oifname "%5$s" dnat to %6$s
               }
               chain replying {
                 type route hook output priority mangle; policy accept;

@@ -1,6 +1,5 @@
 package dev.muster.net.link;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.net.lb.Nftables;
@@ -9,9 +8,6 @@ import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.Arena;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -218,23 +214,6 @@ public final class Lab implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         });
-    }
-
-    /** Sends one packet of an IP protocol, for which the kernel needs no sockets. */
-    public static void sendRaw(NetworkNamespace from, int protocol, String to, byte[] packet) {
-        int fd = from.call(() -> Libc.socket(2, 3, protocol));
-        try (var arena = Arena.ofConfined()) {
-            var address = ByteBuffer.allocate(16)
-                    .order(ByteOrder.nativeOrder())
-                    .putShort((short) 2)
-                    .putShort((short) 0)
-                    .put(Ipv4.parse(to).octets());
-            assertThat(Libc.sendTo(
-                            fd, arena.allocateFrom(JAVA_BYTE, packet), arena.allocateFrom(JAVA_BYTE, address.array())))
-                    .isTrue();
-        } finally {
-            Libc.close(fd);
-        }
     }
 
     /** What nftables holds in a namespace. */
