@@ -23,7 +23,7 @@ wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox appar
     binutils:strip lintian:lintian openssh-server:sshd python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
     mypy:mypy pylint:pylint nodejs:node npm:npm chromium:chromium prometheus:promtool prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
-    ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples)
+    ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples)
 wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh)
 
 policy=/usr/sbin/policy-rc.d

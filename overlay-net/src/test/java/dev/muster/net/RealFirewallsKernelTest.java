@@ -1,0 +1,107 @@
+package dev.muster.net;
+
+import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.net.link.Lab;
+import dev.muster.net.link.NetworkNamespace;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The overlay beside ufw and firewalld themselves. They run on host "a", with a copy of their default settings. */
+final class RealFirewallsKernelTest {
+    private static final String HOST = "10.88.0.1";
+
+    private ThreeHosts cluster;
+    private NetworkNamespace host;
+    private NetworkNamespace web1;
+    private NetworkNamespace web2;
+    private Path directory;
+
+    @BeforeEach
+    void twoTasksAndAServerOfTheHost() {
+        cluster = new ThreeHosts();
+        web1 = cluster.web("a", "web1", 11);
+        web2 = cluster.web("b", "web2", 12);
+        host = cluster.hosts.get("a");
+        directory = cluster.lab.directory();
+        cluster.traffic.serveTcp(cluster.lab.outside(), 9000, "outside");
+        cluster.traffic.serveTcp(host, 9001, "host");
+    }
+
+    @AfterEach
+    void nothingRemains() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    void besideUfw() {
+        Lab.shell(host, "cp -a /etc/ufw " + directory);
+        var ufw = "unshare --mount sh -ec 'mount --bind %s/ufw /etc/ufw; mount -t tmpfs tmpfs /run; ufw %%s'"
+                .formatted(directory);
+        Lab.shell(host, ufw.formatted("--force enable"));
+        worksBeside(ufw.formatted("reload"), "iptables -S");
+    }
+
+    @Test
+    void besideFirewalld() {
+        var bus = "export DBUS_SYSTEM_BUS_ADDRESS=unix:path=" + directory + "/bus; ";
+        try (var firewalld = Background.start(host, directory.resolve("log"), bus + """
+                cd %s; mkdir firewalld
+                printf 'DefaultZone=public\\nCleanupModulesOnExit=no\\n' >firewalld/firewalld.conf
+                mount -t tmpfs tmpfs /run
+                dbus-daemon --session --fork --address="$DBUS_SYSTEM_BUS_ADDRESS"
+                /usr/sbin/firewalld --nofork --nopid --system-config "$PWD/firewalld" --log-target console
+                """.formatted(directory))) {
+            Traffic.until("firewalld runs", () -> {
+                assertThat(firewalld.process().isAlive()).as(firewalld.output()).isTrue();
+                return Lab.shell(host, bus + "firewall-cmd --state || true")
+                        .strip()
+                        .equals("running");
+            });
+            worksBeside(bus + "firewall-cmd --reload", "nft -s list table inet firewalld");
+        }
+    }
+
+    /**
+     * @param reload makes the firewall write its rules again
+     * @param list prints the firewall's rules
+     */
+    private void worksBeside(String reload, String list) {
+        var own = Lab.shell(host, list);
+        cluster.overlays.get("a").look();
+        assertThat(Traffic.ask(web2, "10.0.1.11", 8080)).doesNotStartWith("web1");
+
+        cluster.permit(OPEN_FIREWALL, true);
+        everythingWorks();
+        assertThat(Lab.shell(host, list).lines().filter(line -> !line.contains("muster-mu")))
+                .containsExactlyElementsOf(own.lines().toList());
+        assertThat(Traffic.ask(cluster.client, HOST, 9001))
+                .as("the firewall still protects the host")
+                .doesNotStartWith("host");
+
+        Lab.shell(host, reload);
+        cluster.overlays.get("a").look();
+        everythingWorks();
+
+        cluster.permit(OPEN_FIREWALL, false);
+        assertThat(Lab.tables(host) + Lab.shell(host, list))
+                .doesNotContain("comment \"muster-mu", "--comment muster-mu");
+    }
+
+    private void everythingWorks() {
+        Traffic.until(
+                "no host is silent",
+                () -> cluster.overlays.values().stream()
+                        .allMatch(overlay -> overlay.describe().getSilentHostsCount() == 0));
+        assertThat(Traffic.ask(web2, "10.0.1.11", 8080)).isEqualTo("web1 10.0.1.12");
+        assertThat(Traffic.ask(web1, Lab.GATEWAY, 9000)).isEqualTo("outside " + HOST);
+        assertThat(ThreeHosts.answers(cluster.client, HOST, 80))
+                .containsExactly("web1 " + ThreeHosts.CLIENT, "web2 " + ThreeHosts.CLIENT);
+        assertThat(Traffic.askUdp(cluster.client, HOST, 53)).endsWith(ThreeHosts.CLIENT);
+    }
+}
