@@ -80,6 +80,12 @@ class NetworksIT {
 
     @Test
     @Order(4)
+    void networksWithIpv6() throws IOException {
+        new Transcript(cluster, 1, "muster").play("dual-stack");
+    }
+
+    @Test
+    @Order(5)
     void aPortThatNeverOpensIsNamed() {
         Eventually.within(
                 SOON,
@@ -88,7 +94,7 @@ class NetworksIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void theIngressNetworkIsReplacedAndAPortPrefersLocalTasks() throws IOException {
         new Transcript(cluster, 1, "muster").play("other-ingress");
     }

@@ -1,8 +1,10 @@
 package dev.muster.net;
 
+import dev.muster.api.DualStack;
 import dev.muster.net.dns.NetworkNames;
 import dev.muster.net.lb.VipTable;
 import dev.muster.net.link.Connections;
+import dev.muster.net.link.Ipv6Router;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetlinkSocket;
 import dev.muster.net.link.OverlayBridge;
@@ -14,6 +16,8 @@ import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.plan.ServicePlan;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +34,10 @@ final class LocalNetwork implements AutoCloseable {
 
     private final OverlayBridge bridge;
     private final Ipv4 underlay;
-    private final Optional<VipTable> vips;
+    /** One table for each version of IP; none in the ingress network. */
+    private final List<VipTable> vips = new ArrayList<>();
+
+    private final Optional<Ipv6Router> router;
     /** Addresses that sandboxes of this node hold. */
     private final Set<Ipv4> local = new TreeSet<>();
 
@@ -56,9 +63,11 @@ final class LocalNetwork implements AutoCloseable {
         this.tables = tables;
         this.names = NetworkNames.of(tables);
         this.underlay = underlay;
-        this.vips = tables.ingress()
-                ? Optional.empty()
-                : Optional.of(bridge.namespace().call(VipTable::open));
+        this.router = bridge.ipv6Router();
+        if (!tables.ingress()) {
+            vips.add(bridge.namespace().call(VipTable::open));
+        }
+        tables.ipv6().ifPresent(ipv6 -> vips.add(bridge.namespace().call(() -> VipTable.openIpv6(ipv6))));
     }
 
     /** Adopts the network's pinned namespace, or creates it. */
@@ -69,8 +78,17 @@ final class LocalNetwork implements AutoCloseable {
             NamespacePins pins,
             NetlinkSocket host,
             Shortcuts shortcuts) {
+        if (tables.ipv6().isPresent() && mtu < DualStack.SMALLEST_MTU) {
+            throw OverlayException.fatal(
+                    "IPv6 needs an MTU of " + DualStack.SMALLEST_MTU + ", and this node's data path leaves " + mtu);
+        }
         var shape = new OverlayBridge.Shape(
-                tables.network().getVni(), tables.nodeAddress(), tables.subnets(), tables.mtu(mtu), tables.ingress());
+                tables.network().getVni(),
+                tables.nodeAddress(),
+                tables.subnets(),
+                tables.mtu(mtu),
+                tables.ingress(),
+                tables.ipv6());
         var pin = PIN_PREFIX + tables.id();
         var bridge = pins.names().contains(pin)
                 ? OverlayBridge.adopt(pins, pin, shape, underlay, host, shortcuts)
@@ -148,8 +166,11 @@ final class LocalNetwork implements AutoCloseable {
         forward();
         balance = balance.follow(ServicePlan.vips(tables));
         translate();
-        if (!gone.isEmpty() && vips.isPresent()) {
+        if (!gone.isEmpty() && !vips.isEmpty()) {
             bridge.namespace().call(() -> Connections.forgetDatagrams(gone));
+            tables.ipv6()
+                    .ifPresent(
+                            ipv6 -> bridge.namespace().call(() -> Connections.forgetIpv6Datagrams(gone, ipv6::octets)));
         }
         names = NetworkNames.of(tables);
         whole = true;
@@ -161,7 +182,7 @@ final class LocalNetwork implements AutoCloseable {
                 .filter(task -> !task.getServing() && silentHosts.contains(task.getUnderlayAddress()))
                 .map(task -> InterfaceAddress.parse(task.getAddress()).address())
                 .collect(Collectors.toSet());
-        if (vips.isPresent() && !abandoned.containsAll(lostTasks)) {
+        if (!vips.isEmpty() && !abandoned.containsAll(lostTasks)) {
             bridge.namespace().call(() -> Connections.forgetStreams(lostTasks));
         }
         abandoned = lostTasks;
@@ -198,6 +219,9 @@ final class LocalNetwork implements AutoCloseable {
         }
         local.add(address);
         lost.remove(address);
+        if (router.isPresent()) {
+            forward();
+        }
         translate();
         whole = was;
     }
@@ -224,6 +248,7 @@ final class LocalNetwork implements AutoCloseable {
         boolean any = bridge.mend(host);
         var observed = bridge.observe();
         inForce = observed.forwarding();
+        router.ifPresent(Ipv6Router::doubt);
         any |= forward();
         var missing = new TreeSet<>(local);
         missing.removeAll(observed.plugged());
@@ -234,7 +259,10 @@ final class LocalNetwork implements AutoCloseable {
                 any = true;
             }
         }
-        return vips.map(VipTable::check).orElse(false) || any;
+        for (var table : vips) {
+            any |= table.check();
+        }
+        return any;
     }
 
     /** Whether a sandbox here has lost its port. */
@@ -250,17 +278,25 @@ final class LocalNetwork implements AutoCloseable {
         var steps = before.stepsTo(desired);
         bridge.apply(steps);
         inForce = desired;
-        return !steps.isEmpty();
+        return router.map(found -> found.apply(routed(desired))).orElse(false) || !steps.isEmpty();
+    }
+
+    private Ipv6Router.State routed(ForwardingState forwarding) {
+        var own = new HashSet<>(forwarding.vips());
+        own.add(tables.nodeAddress().address());
+        var neighbours = new HashSet<>(forwarding.remotes().keySet());
+        neighbours.addAll(local);
+        return new Ipv6Router.State(own, neighbours);
     }
 
     private void translate() {
-        vips.ifPresent(
+        vips.forEach(
                 table -> table.apply(new VipTable.State(tables.nodeAddress().address(), balance, Set.copyOf(local))));
     }
 
     @Override
     public void close() {
-        vips.ifPresent(VipTable::close);
+        vips.forEach(VipTable::close);
         bridge.close();
     }
 }

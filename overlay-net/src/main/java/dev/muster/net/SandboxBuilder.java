@@ -107,7 +107,14 @@ final class SandboxBuilder {
             links.address(plug.position, plug.address);
             links.otherSubnets(
                     plug.position, plug.address.address(), plug.network.tables().subnets());
-            if (plug.network.tables().ingress()) {
+            var tables = plug.network.tables();
+            tables.ipv6()
+                    .ifPresent(ipv6 -> links.ipv6(
+                            plug.position,
+                            ipv6,
+                            plug.address.address(),
+                            tables.nodeAddress().address()));
+            if (tables.ingress()) {
                 SandboxLinks.acceptFromAnywhere(SandboxLinks.name(plug.position));
                 links.markedRoute(
                         plug.position,

@@ -7,10 +7,13 @@ import dev.muster.net.dns.ResolverSockets;
 import dev.muster.net.dns.SandboxView;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Ipv6Addresses;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Derives from a sandbox's record the container's network files and the resolver's view. Pure. */
 final class SandboxDescription {
@@ -24,13 +27,19 @@ final class SandboxDescription {
      *
      * @param resolver the host's resolver configuration, for settings that the container does not give
      * @param host the host's address on the egress bridge
+     * @param ipv6 gives a network's IPv6 addresses by its id
      */
-    static Sandbox sandbox(SandboxRecord record, Path netns, ResolvConf resolver, Ipv4 host) {
+    static Sandbox sandbox(
+            SandboxRecord record,
+            Path netns,
+            ResolvConf resolver,
+            Ipv4 host,
+            Function<String, Optional<Ipv6Addresses>> ipv6) {
         return new Sandbox(
                 record.spec().id(),
                 netns,
                 resolvConf(record.spec(), resolver),
-                hosts(record.spec()),
+                hosts(record.spec(), ipv6),
                 record.egress().map(Ipv4::toString),
                 host.toString(),
                 record.hostPorts());
@@ -77,10 +86,13 @@ final class SandboxDescription {
         return lines;
     }
 
-    private static List<String> hosts(SandboxSpec spec) {
+    private static List<String> hosts(SandboxSpec spec, Function<String, Optional<Ipv6Addresses>> ipv6) {
         var lines = new ArrayList<>(List.of("127.0.0.1\tlocalhost", "::1\tlocalhost ip6-localhost ip6-loopback"));
         for (var attachment : spec.attachments()) {
-            lines.add(InterfaceAddress.parse(attachment.getAddress()).address() + "\t" + spec.hostname());
+            var address = InterfaceAddress.parse(attachment.getAddress()).address();
+            lines.add(address + "\t" + spec.hostname());
+            ipv6.apply(attachment.getNetworkId())
+                    .ifPresent(found -> lines.add(found.text(address) + "\t" + spec.hostname()));
         }
         return lines;
     }

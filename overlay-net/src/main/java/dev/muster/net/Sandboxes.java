@@ -216,7 +216,12 @@ final class Sandboxes {
     }
 
     private Sandbox describe(SandboxRecord record) {
-        return SandboxDescription.sandbox(record, netns(record), resolvers.current(), host.gateway());
+        return SandboxDescription.sandbox(
+                record,
+                netns(record),
+                resolvers.current(),
+                host.gateway(),
+                id -> networks.get(id).flatMap(network -> network.tables().ipv6()));
     }
 
     private SandboxView view(SandboxRecord record) {

@@ -136,7 +136,7 @@ final class DnsKernelTest {
         }
     }
 
-    private static Answer ask(NetworkNamespace from, String name, int type) {
+    static Answer ask(NetworkNamespace from, String name, int type) {
         return from.call(() -> {
             try {
                 return DnsClient.udp(RESOLVER, name, type);

@@ -56,7 +56,8 @@ final class SandboxRecordTest {
     void fillsTheContainersFiles() {
         var record = new SandboxRecord(SPEC, Optional.empty(), List.of(), 1, 2, false);
         var host = new ResolvConf(List.of(), List.of("corp.example"), List.of("rotate"));
-        var sandbox = SandboxDescription.sandbox(record, Path.of("/run/x"), host, Ipv4.parse("172.18.0.1"));
+        var sandbox = SandboxDescription.sandbox(
+                record, Path.of("/run/x"), host, Ipv4.parse("172.18.0.1"), _ -> Optional.empty());
         assertThat(sandbox.resolvConf())
                 .containsExactly("nameserver 127.0.0.11", "search corp.example", "options timeout:1 ndots:0");
         assertThat(sandbox.hostAddress()).isEqualTo("172.18.0.1");

@@ -21,6 +21,21 @@ class StackObjectsTest {
     }
 
     @Test
+    void aNetworkHasIpv6IfItsMtuAllowsIt() {
+        var stack = Stacks.of("""
+            services:
+              web: {image: nginx, networks: [narrow, wide]}
+            networks:
+              narrow: {enable_ipv6: true, driver_opts: {com.docker.network.driver.mtu: 1200}}
+              wide: {enable_ipv6: true}
+            """);
+        assertThat(stack.specs().getNetworksList())
+                .map(network -> network.getIpv6())
+                .containsExactly(false, true);
+        assertThat(stack.parsed().warnings()).singleElement().asString().contains("network narrow has IPv4 only");
+    }
+
+    @Test
     void createsTheNetworksThatServicesUse() throws Exception {
         String file = """
             services:

@@ -1,5 +1,6 @@
 package dev.muster.manager.allocator;
 
+import dev.muster.api.DualStack;
 import dev.muster.api.Endpoint;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.Network;
@@ -126,7 +127,10 @@ final class EndpointAllocation {
             if (address.isEmpty()) {
                 return Optional.of(pool.get().exhaustion());
             }
-            target.addVirtualIps(VirtualIp.newBuilder().setNetworkId(networkId).setAddress(address.get()));
+            target.addVirtualIps(VirtualIp.newBuilder()
+                    .setNetworkId(networkId)
+                    .setAddress(address.get())
+                    .setAddress6(DualStack.interfaceAddress(network.get(), address.get())));
         }
         return Optional.empty();
     }

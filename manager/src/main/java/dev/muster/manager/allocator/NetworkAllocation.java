@@ -2,12 +2,15 @@ package dev.muster.manager.allocator;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
+import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
+import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Network;
 import dev.muster.api.Subnet;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.placement.HostNetworks;
+import dev.muster.manager.placement.Ipv6Subnets;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
@@ -42,9 +45,11 @@ final class NetworkAllocation {
     private final Instant now;
     private final String origin;
     private final SubnetPool subnets;
+    private final List<Ipv6Subnet> subnets6 = new ArrayList<>();
     private final Set<Integer> vnis = new HashSet<>();
     private final List<ChangeSet> changeSets = new ArrayList<>();
     private int vniCursor;
+    private boolean allocated;
     private boolean failed;
 
     private NetworkAllocation(ClusterState state, Instant now, String origin) {
@@ -55,6 +60,7 @@ final class NetworkAllocation {
         this.vniCursor = state.cluster().map(Cluster::getVniCursor).orElse(0);
         for (var network : state.networks().values()) {
             vnis.add(network.getVni());
+            Ipv6Subnet.parse(network.getSubnet6()).ifPresent(subnets6::add);
             network.getIpam().getConfigsList().stream()
                     .map(config -> Subnet.parse(config.getSubnet()))
                     .flatMap(Optional::stream)
@@ -100,20 +106,30 @@ final class NetworkAllocation {
 
     private void allocate(Network network) {
         var configs = new ArrayList<IpamConfig>();
-        List<IpamConfig> wanted = network.getSpec().getIpam().getConfigsCount() == 0
-                ? List.of(IpamConfig.getDefaultInstance())
-                : network.getSpec().getIpam().getConfigsList();
+        var named = network.getSpec().getIpam().getConfigsList().stream()
+                .filter(config -> !DualStack.isIpv6(config))
+                .toList();
+        var wanted = named.isEmpty() ? List.of(IpamConfig.getDefaultInstance()) : named;
         for (var config : wanted) {
-            var problem = fill(config, network.getSpec().getIngress(), configs);
-            if (problem.isPresent()) {
-                refuse(network, problem.get());
+            var unfilled = fill(config, network.getSpec().getIngress(), configs);
+            if (unfilled.isPresent()) {
+                refuse(network, unfilled.get());
                 return;
             }
         }
         int vni = nextVni();
+        var subnet6 = subnet6(network, vni);
+        var problem = network.getSpec().getIpv6() ? problem6(subnet6, configs) : Optional.<String>empty();
+        if (problem.isPresent()) {
+            refuse(network, problem.get());
+            return;
+        }
+        subnet6.ifPresent(subnets6::add);
+        allocated = true;
         changeSets.add(new ChangeSetBuilder(now, origin)
                 .update(network.toBuilder()
                         .setVni(vni)
+                        .setSubnet6(subnet6.map(Ipv6Subnet::toString).orElse(""))
                         .setIpam(Ipam.newBuilder()
                                 .setDriver(network.getSpec().getIpam().getDriver())
                                 .addAllConfigs(configs))
@@ -133,6 +149,26 @@ final class NetworkAllocation {
         return vniCursor;
     }
 
+    /** The IPv6 subnet that the spec names, or else a free one. */
+    private Optional<Ipv6Subnet> subnet6(Network network, int vni) {
+        if (!network.getSpec().getIpv6()) {
+            return Optional.empty();
+        }
+        var clusterId = state.cluster().map(Cluster::getId).orElse("");
+        return DualStack.named(network.getSpec()).or(() -> Ipv6Subnets.choose(clusterId, vni, subnets6));
+    }
+
+    private Optional<String> problem6(Optional<Ipv6Subnet> subnet, List<IpamConfig> configs) {
+        if (subnet.isEmpty()) {
+            return Optional.of("no free IPv6 subnet in the cluster's prefix; remove networks or name a subnet");
+        }
+        return subnets6.stream()
+                .filter(subnet.get()::overlaps)
+                .findFirst()
+                .map(taken -> "subnet " + subnet.get() + " overlaps with " + taken + " of another network")
+                .or(() -> new DualStack(DualStack.subnets(configs), subnet.get()).shortage());
+    }
+
     /** Completes one subnet of a network. Returns the problem, if there is one. */
     private Optional<String> fill(IpamConfig config, boolean ingress, List<IpamConfig> filled) {
         Subnet subnet;
@@ -145,7 +181,7 @@ final class NetworkAllocation {
         } else {
             var parsed = Subnet.parse(config.getSubnet());
             if (parsed.isEmpty()) {
-                return Optional.of("subnet " + config.getSubnet() + " is not supported: only IPv4 subnets are");
+                return Optional.of("subnet " + config.getSubnet() + " is not valid");
             }
             subnet = parsed.get();
             if (subnet.prefixBits() > LONGEST_PREFIX) {
@@ -191,8 +227,9 @@ final class NetworkAllocation {
         }
     }
 
+    /** Cursors stay after a pass with refusals only, because each change starts another pass. */
     private void storeCursors() {
-        state.cluster().ifPresent(cluster -> {
+        state.cluster().filter(_ -> allocated).ifPresent(cluster -> {
             var moved = cluster.toBuilder().setVniCursor(vniCursor);
             subnets.cursor().map(Subnet::toString).ifPresent(moved::setSubnetCursor);
             if (!moved.build().equals(cluster)) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.allocator;
 
+import dev.muster.api.DualStack;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Task;
@@ -82,7 +83,7 @@ final class TaskAllocation {
             if (address.isEmpty()) {
                 return Optional.of(pool.get().exhaustion());
             }
-            attachment.setAddress(address.get());
+            attachment.setAddress(address.get()).setAddress6(DualStack.interfaceAddress(network.get(), address.get()));
         }
         attached.add(attachment.build());
         return Optional.empty();

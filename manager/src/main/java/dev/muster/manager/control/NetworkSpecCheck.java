@@ -1,5 +1,8 @@
 package dev.muster.manager.control;
 
+import static dev.muster.api.NetworkFeatures.MTU;
+
+import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Names;
@@ -13,7 +16,6 @@ import java.util.ArrayList;
 /** Checks that a network's spec is valid in isolation and uses only supported features. Pure. */
 final class NetworkSpecCheck {
     private static final String PREDEFINED_LABEL = "com.docker.swarm.predefined";
-    private static final String MTU = "com.docker.network.driver.mtu";
 
     /** Below this IPv4 does not work (RFC 791). */
     private static final int SMALLEST_MTU = 68;
@@ -38,9 +40,7 @@ final class NetworkSpecCheck {
                     RpcCode.PERMISSION_DENIED, "label " + PREDEFINED_LABEL + " is for internally created networks");
         }
         driver(spec);
-        if (spec.getIpv6()) {
-            throw ControlFailure.notYet("IPv6 in overlay networks");
-        }
+        Ipv6SpecCheck.check(spec);
         if (!spec.getConfigFrom().isEmpty()) {
             throw ControlFailure.notYet("taking a network's configuration from another network");
         }
@@ -115,8 +115,8 @@ final class NetworkSpecCheck {
             }
             return;
         }
-        if (config.getSubnet().indexOf(':') >= 0) {
-            throw ControlFailure.notYet("IPv6 in overlay networks");
+        if (DualStack.isIpv6(config)) {
+            return;
         }
         var subnet = Subnet.parse(config.getSubnet())
                 .orElseThrow(() -> ControlFailure.invalid("ipam configuration: invalid subnet " + config.getSubnet()));

@@ -2,6 +2,7 @@ package dev.muster.manager.control;
 
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.CreateNetworkResponse;
+import dev.muster.api.DualStack;
 import dev.muster.api.Filter;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.GetNetworkResponse;
@@ -22,6 +23,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Subnet;
 import dev.muster.manager.placement.AddressSpace;
 import dev.muster.manager.placement.HostNetworks;
+import dev.muster.manager.placement.Ipv6Subnets;
 import dev.muster.manager.state.AttachedContainers;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -75,9 +77,12 @@ public final class Networks {
             });
         }
         requireNoOverlap(state, spec);
-        if (NetworkFeatures.needsNewAgents(spec)) {
-            requireNewAgents(state, name);
-        }
+        DualStack.named(spec)
+                .flatMap(subnet -> Ipv6Subnets.conflict(state, subnet))
+                .ifPresent(conflict -> {
+                    throw ControlFailure.precondition(conflict);
+                });
+        requireAgentLevel(state, name, NetworkFeatures.agentLevel(spec));
         if (spec.getIngress()) {
             // Each host has an address in this network, and would route traffic for the other hosts into it.
             conflicts(state, spec).findFirst().ifPresent(conflict -> {
@@ -88,10 +93,10 @@ public final class Networks {
         return Network.newBuilder().setId(id).setSpec(spec).build();
     }
 
-    private static void requireNewAgents(ClusterState state, String network) {
+    private static void requireAgentLevel(ClusterState state, String network, int level) {
         for (var node : state.nodes().values()) {
             if (node.getStatus().getState() == NodeState.NODE_READY
-                    && node.getDescription().getFeatureLevel() < NetworkFeatures.AGENT_LEVEL) {
+                    && node.getDescription().getFeatureLevel() < level) {
                 throw ControlFailure.precondition("network " + network + " needs a newer Muster on node "
                         + node.getDescription().getHostname() + ": upgrade the nodes first");
             }

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Cluster;
 import dev.muster.api.Config;
+import dev.muster.api.DualStack;
 import dev.muster.api.Endpoint;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.GetClusterResponse;
+import dev.muster.api.Ipam;
+import dev.muster.api.IpamConfig;
 import dev.muster.api.Meta;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
@@ -71,7 +74,10 @@ public final class ObjectJson {
                 .some(
                         "VirtualIPs",
                         endpoint.getVirtualIpsList(),
-                        v -> Json.object().some("NetworkID", v.getNetworkId()).some("Addr", v.getAddress()));
+                        v -> Json.object()
+                                .some("NetworkID", v.getNetworkId())
+                                .some("Addr", v.getAddress())
+                                .some("Addr6", v.getAddress6()));
     }
 
     /** A service without a virtual address and without ports has no endpoint in swarm. */
@@ -101,7 +107,18 @@ public final class ObjectJson {
                                 .put(
                                         "Options",
                                         Json.object().put(VNI_OPTION, Integer.toUnsignedString(network.getVni()))))
-                .put("IPAMOptions", NetworkForms.IPAM.write(network.getIpam()));
+                .put("IPAMOptions", NetworkForms.IPAM.write(ipam(network)));
+    }
+
+    /** Docker lists the subnets of both IP versions together. */
+    private static Ipam ipam(Network network) {
+        return network.getSubnet6().isEmpty()
+                ? network.getIpam()
+                : network.getIpam().toBuilder()
+                        .addConfigs(IpamConfig.newBuilder()
+                                .setSubnet(network.getSubnet6())
+                                .setGateway(DualStack.gateway(network)))
+                        .build();
     }
 
     private static final String VNI_OPTION = "com.docker.network.driver.overlay.vxlanid_list";
@@ -113,7 +130,7 @@ public final class ObjectJson {
                 .put("Options", JsonNodeFactory.instance.nullNode())
                 .put(
                         "Config",
-                        NetworkForms.CREATED_CONFIG.writeAll(network.getIpam().getConfigsList()));
+                        NetworkForms.CREATED_CONFIG.writeAll(ipam(network).getConfigsList()));
         Json options = Json.object();
         spec.getDriver().getOptionsMap().forEach(options::put);
         boolean predefined = PredefinedNetwork.is(network);

@@ -73,6 +73,9 @@ final class TaskJson {
                 id -> networks.containsKey(id)
                         ? ObjectJson.swarmNetwork(networks.get(id))
                         : Json.object().put("ID", id));
-        return Json.object().put("Network", network).some("Addresses", List.of(attachment.getAddress()));
+        var addresses = attachment.getAddress6().isEmpty()
+                ? List.of(attachment.getAddress())
+                : List.of(attachment.getAddress(), attachment.getAddress6());
+        return Json.object().put("Network", network).some("Addresses", addresses);
     }
 }

@@ -84,12 +84,12 @@ record NodeFilter(
             filters.add(version(PortAddresses.AGENT_LEVEL, "a port on one address"));
         }
         for (var attached : group.networks()) {
-            // An older node has no key for an encrypted network, and knows only the first subnet.
+            // An older node has no key for an encrypted network, and knows only the first IPv4 subnet.
             state.network(attached.getNetworkId())
                     .map(Network::getSpec)
-                    .filter(NetworkFeatures::needsNewAgents)
+                    .filter(spec -> NetworkFeatures.agentLevel(spec) > 0)
                     .ifPresent(spec -> filters.add(version(
-                            NetworkFeatures.AGENT_LEVEL,
+                            NetworkFeatures.agentLevel(spec),
                             "network " + spec.getAnnotations().getName())));
         }
         if (group.hasHostPorts()) {

@@ -29,6 +29,9 @@ public final class FeatureLevels {
     /** Encrypted networks: an older leader would not pass on the nodes' keys. */
     private static final int ENCRYPTED_NETWORKS = 4;
 
+    /** Networks with IPv6: an older leader would give them no IPv6 subnet. */
+    private static final int DUAL_STACK = 5;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -40,6 +43,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().getNetwork().getSpec().getIpv6()) {
+            return DUAL_STACK;
+        }
         if (change.getObject().getNode().getContainersCount() > 0) {
             return CONTAINER_ADDRESSES;
         }

@@ -46,6 +46,18 @@ class OlderNodesTest {
     }
 
     @Test
+    void aNodeThatKnowsOnlyIpv4GetsNoTaskOfANetworkWithIpv6() {
+        var network = Network.newBuilder().setId("n1").setVni(4097);
+        network.getIpamBuilder().addConfigsBuilder().setSubnet("10.0.1.0/24");
+        network.getSpecBuilder().setIpv6(true).getAnnotationsBuilder().setName("both");
+        state.put(network.build());
+        task.addNetworksBuilder().setNetworkId("n1").setAddress("10.0.1.5/24");
+
+        assertThat(scheduledWith("old", 3).getStatus().getErr()).contains("network both needs a newer Muster");
+        assertThat(scheduledWith("new", 4).getNodeId()).isEqualTo("new");
+    }
+
+    @Test
     void aNodeThatWouldOpenAPortEverywhereDoesNotGetIt() {
         spec.getEndpointBuilder()
                 .addPortsBuilder()

@@ -2,12 +2,14 @@ package dev.muster.net.dns;
 
 import dev.muster.api.LetterCase;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Ipv6Addresses;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /**
  * Reads and writes the parts of DNS messages that we need: RFC 1035 and EDNS (RFC 6891). Queries come from containers
@@ -50,6 +52,7 @@ final class DnsMessage {
     private static final int MAX_NAME = 253;
     private static final int QUESTION_POINTER = 0xc000 | HEADER;
     private static final int A_RECORD_BYTES = 16;
+    private static final int AAAA_RECORD_BYTES = 28;
     private static final int OPT_BYTES = 11;
 
     private DnsMessage() {}
@@ -113,11 +116,23 @@ final class DnsMessage {
 
     /** Address records, as many as fit; if not all do, the client is told so. */
     static ByteBuffer addresses(Query query, List<Ipv4> addresses, int maxBytes) {
+        return addresses(query, addresses, maxBytes, TYPE_A, Ipv4::octets);
+    }
+
+    /** The same for the IPv6 addresses that belong to these addresses. */
+    static ByteBuffer ipv6Addresses(Query query, List<Ipv4> addresses, Ipv6Addresses ipv6, int maxBytes) {
+        return addresses(query, addresses, maxBytes, TYPE_AAAA, ipv6::octets);
+    }
+
+    private static ByteBuffer addresses(
+            Query query, List<Ipv4> addresses, int maxBytes, int type, Function<Ipv4, byte[]> octets) {
+        int recordBytes = type == TYPE_A ? A_RECORD_BYTES : AAAA_RECORD_BYTES;
         int room = maxBytes - HEADER - query.questionBytes() - (query.ednsBytes.isPresent() ? OPT_BYTES : 0);
-        int count = Math.min(addresses.size(), Math.max(0, room / A_RECORD_BYTES));
-        var buffer = start(query, NOERROR, count, HEADER + query.questionBytes() + count * A_RECORD_BYTES + OPT_BYTES);
+        int count = Math.min(addresses.size(), Math.max(0, room / recordBytes));
+        var buffer = start(query, NOERROR, count, HEADER + query.questionBytes() + count * recordBytes + OPT_BYTES);
         for (var address : addresses.subList(0, count)) {
-            record(buffer, TYPE_A).putShort((short) 4).put(address.octets());
+            var value = octets.apply(address);
+            record(buffer, type).putShort((short) value.length).put(value);
         }
         if (count < addresses.size()) {
             buffer.putShort(2, (short) (buffer.getShort(2) | TC));

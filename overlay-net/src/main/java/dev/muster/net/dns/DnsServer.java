@@ -138,11 +138,12 @@ public final class DnsServer implements AutoCloseable {
             answer.accept(DnsMessage.empty(query, query.problem().getAsInt()));
             return;
         }
+        int bytes = tcp ? Short.MAX_VALUE : DnsMessage.maxUdpBytes(query);
         switch (Resolution.of(query, listener.view(), names == null ? Map.of() : names)) {
-            case Resolution.Addresses(var addresses) -> {
-                int bytes = tcp ? Short.MAX_VALUE : DnsMessage.maxUdpBytes(query);
+            case Resolution.Addresses(var addresses) ->
                 answer.accept(DnsMessage.addresses(query, rotated(addresses), bytes));
-            }
+            case Resolution.Ipv6(var addresses, var network) ->
+                answer.accept(DnsMessage.ipv6Addresses(query, rotated(addresses), network, bytes));
             case Resolution.Pointer(var name) -> answer.accept(DnsMessage.pointer(query, name));
             case Resolution.Unknown nobody -> answer.accept(DnsMessage.empty(query, DnsMessage.NXDOMAIN));
             case Resolution.Elsewhere outside -> forward(listener, query, message, tcp, answer);

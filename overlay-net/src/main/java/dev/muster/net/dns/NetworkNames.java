@@ -3,6 +3,7 @@ package dev.muster.net.dns;
 import dev.muster.api.LetterCase;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Ipv6Addresses;
 import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.plan.ServicePlan;
 import dev.muster.net.plan.Subnets;
@@ -24,13 +25,17 @@ import java.util.TreeMap;
  * @param pointers names by address, each followed by the network's name
  */
 public record NetworkNames(
-        String network, Subnets subnets, Map<String, List<Ipv4>> addresses, Map<Ipv4, String> pointers) {
+        String network,
+        Subnets subnets,
+        Optional<Ipv6Addresses> ipv6,
+        Map<String, List<Ipv4>> addresses,
+        Map<Ipv4, String> pointers) {
     private static final String TASKS = "tasks.";
 
     /** No names resolve on the ingress network, because containers do not call each other there. */
     public static NetworkNames of(NetworkTables tables) {
         if (tables.ingress()) {
-            return new NetworkNames(key(tables.name()), tables.subnets(), Map.of(), Map.of());
+            return new NetworkNames(key(tables.name()), tables.subnets(), Optional.empty(), Map.of(), Map.of());
         }
         var serving = new HashMap<String, List<Ipv4>>();
         var addresses = new HashMap<String, List<Ipv4>>();
@@ -71,7 +76,7 @@ public record NetworkNames(
         }
         addresses.putAll(aliases);
         addresses.putAll(names);
-        return new NetworkNames(key(tables.name()), tables.subnets(), addresses, pointers);
+        return new NetworkNames(key(tables.name()), tables.subnets(), tables.ipv6(), addresses, pointers);
     }
 
     /**

@@ -1,15 +1,20 @@
 package dev.muster.net.dns;
 
 import dev.muster.net.plan.Ipv4;
-import java.util.ArrayList;
+import dev.muster.net.plan.Ipv6Addresses;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The resolver's decision about a name. */
 sealed interface Resolution {
     /** The name has these addresses. There may be none at the moment, or none of the requested type. */
     record Addresses(List<Ipv4> addresses) implements Resolution {}
+
+    /** The name has the IPv6 addresses that belong to these addresses of one network. */
+    record Ipv6(List<Ipv4> addresses, Ipv6Addresses network) implements Resolution {}
 
     record Pointer(String name) implements Resolution {}
 
@@ -19,7 +24,6 @@ sealed interface Resolution {
     /** The query is forwarded to an outside server. */
     record Elsewhere() implements Resolution {}
 
-    String REVERSE = ".in-addr.arpa";
     String TASKS = "tasks.";
 
     /** Decides; {@code names} has all networks by id. */
@@ -27,9 +31,17 @@ sealed interface Resolution {
         var name = query.name();
         var known = addresses(name, view, names);
         if (known.isPresent()) {
-            return new Addresses(query.type() == DnsMessage.TYPE_A ? known.get() : List.of());
+            return switch (query.type()) {
+                case DnsMessage.TYPE_A -> new Addresses(known.get());
+                case DnsMessage.TYPE_AAAA -> ipv6(known.get(), view, names);
+                default -> new Addresses(List.of());
+            };
         }
-        var reversed = reversed(name);
+        var reversed6 = ReverseNames.ipv6(name);
+        if (reversed6.isPresent()) {
+            return pointer(reversed6.get(), query, view, names);
+        }
+        var reversed = ReverseNames.ipv4(name);
         if (reversed.isPresent()) {
             return pointer(reversed.get(), query, view, names);
         }
@@ -56,32 +68,52 @@ sealed interface Resolution {
         return nobody.or(() -> Optional.ofNullable(view.aliases().get(name)));
     }
 
-    private static Resolution pointer(
-            Ipv4 address, DnsMessage.Query query, SandboxView view, Map<String, NetworkNames> names) {
-        for (var network : view.networks()) {
-            var known = names.get(network);
-            if (known == null || known.subnets().around(address).isEmpty()) {
-                continue;
-            }
-            var name = known.pointers().get(address);
-            if (name == null) {
-                return new Unknown();
-            }
-            return query.type() == DnsMessage.TYPE_PTR ? new Pointer(name) : new Addresses(List.of());
-        }
-        return view.forwards() ? new Elsewhere() : new Unknown();
+    /** All addresses of a name are in one network. */
+    private static Resolution ipv6(List<Ipv4> addresses, SandboxView view, Map<String, NetworkNames> names) {
+        return addresses.stream()
+                .findFirst()
+                .flatMap(first -> networkOf(first, view, names))
+                .flatMap(NetworkNames::ipv6)
+                .<Resolution>map(ipv6 -> new Ipv6(addresses, ipv6))
+                .orElseGet(() -> new Addresses(List.of()));
     }
 
-    private static Optional<Ipv4> reversed(String name) {
-        if (!name.endsWith(REVERSE)) {
-            return Optional.empty();
+    private static Optional<NetworkNames> networkOf(Ipv4 address, SandboxView view, Map<String, NetworkNames> names) {
+        return networks(view, names)
+                .filter(known -> known.subnets().around(address).isPresent())
+                .findFirst();
+    }
+
+    private static Stream<NetworkNames> networks(SandboxView view, Map<String, NetworkNames> names) {
+        return view.networks().stream().map(names::get).filter(Objects::nonNull);
+    }
+
+    private static Resolution pointer(
+            byte[] address, DnsMessage.Query query, SandboxView view, Map<String, NetworkNames> names) {
+        return networks(view, names)
+                .flatMap(known -> known.ipv6().stream())
+                .filter(ipv6 -> ipv6.contains(address))
+                .findFirst()
+                .map(ipv6 -> ipv6.ipv4(address)
+                        .map(ipv4 -> pointer(ipv4, query, view, names))
+                        .orElseGet(Unknown::new))
+                .orElseGet(() -> outside(view));
+    }
+
+    private static Resolution pointer(
+            Ipv4 address, DnsMessage.Query query, SandboxView view, Map<String, NetworkNames> names) {
+        var network = networkOf(address, view, names);
+        if (network.isEmpty()) {
+            return outside(view);
         }
-        var octets = new ArrayList<>(
-                List.of(name.substring(0, name.length() - REVERSE.length()).split("\\.", -1)));
-        try {
-            return Optional.of(Ipv4.parse(String.join(".", octets.reversed())));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
+        var name = network.get().pointers().get(address);
+        if (name == null) {
+            return new Unknown();
         }
+        return query.type() == DnsMessage.TYPE_PTR ? new Pointer(name) : new Addresses(List.of());
+    }
+
+    private static Resolution outside(SandboxView view) {
+        return view.forwards() ? new Elsewhere() : new Unknown();
     }
 }

@@ -2,28 +2,39 @@ package dev.muster.net.lb;
 
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Twin;
+import java.util.function.Function;
 
-/** The words of nftables that differ between IPv4 and IPv6. */
-enum IpVersion {
-    V4("ip", "ipv4_addr"),
-    V6("ip6", "ipv6_addr");
+/** The words of nftables that differ between IPv4 and IPv6, and the addresses that a table uses. */
+final class IpVersion {
+    static final IpVersion V4 = new IpVersion("ip", "ipv4_addr", Ipv4::toString);
+
+    /** IPv6 with the twins that published ports use. */
+    static final IpVersion V6 = ipv6(address -> new Ipv6Twin(address).toString());
 
     /** The family of tables, which is also the prefix of header fields. */
     final String family;
 
     final String addressType;
 
-    IpVersion(String family, String addressType) {
+    private final Function<Ipv4, String> text;
+
+    private IpVersion(String family, String addressType, Function<Ipv4, String> text) {
         this.family = family;
         this.addressType = addressType;
+        this.text = text;
+    }
+
+    /** @param text gives the IPv6 address that belongs to an IPv4 address */
+    static IpVersion ipv6(Function<Ipv4, String> text) {
+        return new IpVersion("ip6", "ipv6_addr", text);
     }
 
     /** The address, in this IP version, of the container with the given IPv4 address. */
     String text(Ipv4 address) {
-        return this == V4 ? address.toString() : new Ipv6Twin(address).toString();
+        return text.apply(address);
     }
 
     boolean has(String address) {
-        return address.contains(":") == (this == V6);
+        return address.contains(":") != equals(V4);
     }
 }

@@ -23,8 +23,9 @@ public final class NftablesProbe {
     public static Optional<String> problem() {
         try (var nftables = Nftables.open()) {
             var slots = new Slots(List.of(SAMPLE), 0);
-            nftables.run(VipTable.whole(
-                    new VipTable.State(SAMPLE, new Balance<>(new TreeMap<>(Map.of(SAMPLE, slots))), Set.of(SAMPLE))));
+            nftables.run(new VipText(IpVersion.V4)
+                    .whole(new VipTable.State(
+                            SAMPLE, new Balance<>(new TreeMap<>(Map.of(SAMPLE, slots))), Set.of(SAMPLE))));
             var mesh = new TreeMap<PublishedPort, Slots>();
             mesh.put(new PublishedPort(PortProtocol.PROTOCOL_TCP, 80), slots);
             nftables.run(HostTable.whole(

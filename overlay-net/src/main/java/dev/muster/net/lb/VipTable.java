@@ -1,14 +1,10 @@
 package dev.muster.net.lb;
 
-import static dev.muster.net.lb.SlotsText.line;
-
 import dev.muster.net.link.RulesetGeneration;
 import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.Ipv4;
-import java.util.Objects;
-import java.util.Optional;
+import dev.muster.net.plan.Ipv6Addresses;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The virtual addresses of one network on one node, in the network's hidden namespace. New connections to a virtual
@@ -19,15 +15,9 @@ import java.util.TreeSet;
  * retry can reach another task. A client that is its own backend would get an answer from itself, so such connections
  * get the node's address as source.
  *
- * <p>Connection tracking misses the packets that take a shortcut. So data that looks unacknowledged must not shorten
- * the five days of an idle connection.
- *
  * <p>Not thread-safe: the owner of the network calls it.
  */
 public final class VipTable implements AutoCloseable {
-    private static final String TABLE = "ip muster";
-    private static final String SELECTOR = "ip daddr";
-
     private final WrittenTable<State> table;
 
     /**
@@ -44,7 +34,17 @@ public final class VipTable implements AutoCloseable {
 
     /** Opens the table in the network's namespace, which the calling thread must be in. */
     public static VipTable open() {
-        return new VipTable(new WrittenTable<>(Nftables.open(), RulesetGeneration.open(), TABLE, new Text()));
+        return open(IpVersion.V4);
+    }
+
+    /** Likewise opens the table for the network's IPv6 addresses. */
+    public static VipTable openIpv6(Ipv6Addresses ipv6) {
+        return open(IpVersion.ipv6(ipv6::text));
+    }
+
+    private static VipTable open(IpVersion version) {
+        var text = new VipText(version);
+        return new VipTable(new WrittenTable<>(Nftables.open(), RulesetGeneration.open(), text.table(), text));
     }
 
     /** Applies the state. It writes only the differences, or the whole table if the current content is unknown. */
@@ -55,82 +55,6 @@ public final class VipTable implements AutoCloseable {
     /** Repairs the table if another program has changed it. Returns true in that case. */
     public boolean check() {
         return table.check();
-    }
-
-    private static final class Text implements WrittenTable.Text<State> {
-        @Override
-        public String whole(State state) {
-            return VipTable.whole(state);
-        }
-
-        @Override
-        public Optional<String> changes(State before, State after) {
-            return before.node.equals(after.node) ? Optional.of(VipTable.changes(before, after)) : Optional.empty();
-        }
-    }
-
-    static String whole(State state) {
-        var text = new StringBuilder();
-        line(text, "table " + TABLE);
-        line(text, "delete table " + TABLE);
-        text.append("""
-            table %s {
-              map vips {
-                type ipv4_addr : verdict
-              }
-              %s
-              set selfcalls {
-                type ipv4_addr . ipv4_addr
-              }
-              ct timeout unanswered {
-                protocol tcp
-                l3proto ip
-                policy = { syn_sent : 1, retrans : 432000, unack : 432000 }
-              }
-              chain arriving {
-                type nat hook prerouting priority dstnat; policy accept;
-                meta l4proto tcp ct timeout set "unanswered"
-                meta l4proto { tcp, udp, sctp } ip daddr vmap @vips
-              }
-              %s
-              chain leaving {
-                type nat hook postrouting priority srcnat; policy accept;
-                ip saddr . ip daddr @selfcalls snat to %s
-              }
-            }
-            """.formatted(
-                TABLE, SlotsText.map(IpVersion.V4, SELECTOR), SecondChance.chains(IpVersion.V4, ""), state.node));
-        text.append(changes(new State(state.node, Balance.empty(), Set.of()), state));
-        return text.toString();
-    }
-
-    static String changes(State before, State after) {
-        var text = new StringBuilder();
-        for (var address : new TreeSet<>(before.local)) {
-            if (!after.local.contains(address)) {
-                line(text, "delete element " + TABLE + " selfcalls { " + address + " . " + address + " }");
-            }
-        }
-        for (var address : new TreeSet<>(after.local)) {
-            if (!before.local.contains(address)) {
-                line(text, "add element " + TABLE + " selfcalls { " + address + " . " + address + " }");
-            }
-        }
-        for (var change : before.vips.changesTo(after.vips)) {
-            var vip = change.key();
-            var slots = new SlotsText(IpVersion.V4, TABLE, "vip-" + vip.hex(), SELECTOR, vip.toString(), "");
-            boolean was = !SlotsText.empty(change.before());
-            if (change.after() != null && !change.after().backends().isEmpty()) {
-                slots.follow(text, change.before(), change.after());
-                if (!was) {
-                    line(text, "add element " + TABLE + " vips { " + vip + " : goto vip-" + vip.hex() + " }");
-                }
-            } else if (was) {
-                line(text, "delete element " + TABLE + " vips { " + vip + " }");
-                slots.remove(text, Objects.requireNonNull(change.before()));
-            }
-        }
-        return text.toString();
     }
 
     @Override

@@ -15,9 +15,10 @@ final class BridgeSettings {
      * and bridged replies must pass the IPv4 hooks.
      *
      * @param translates false for the ingress network
+     * @param routesIpv6 whether the network has IPv6; {@link Ipv6Router} switches it on for the bridge
      */
-    static void write(boolean translates) {
-        Sysctl.writeIfPresent("ipv6/conf/all/disable_ipv6", 1);
+    static void write(boolean translates, boolean routesIpv6) {
+        Sysctl.writeIfPresent(routesIpv6 ? "ipv6/conf/all/forwarding" : "ipv6/conf/all/disable_ipv6", 1);
         Sysctl.writeIfPresent("ipv6/conf/default/disable_ipv6", 1);
         Sysctl.write("ipv4/ip_forward", translates ? 1 : 0);
         for (var scope : List.of("all", "default")) {
@@ -25,7 +26,7 @@ final class BridgeSettings {
             Sysctl.write("ipv4/conf/" + scope + "/rp_filter", 0);
         }
         Sysctl.write("bridge/bridge-nf-call-iptables", translates ? 1 : 0);
-        Sysctl.write("bridge/bridge-nf-call-ip6tables", 0);
+        Sysctl.write("bridge/bridge-nf-call-ip6tables", routesIpv6 ? 1 : 0);
         Sysctl.write("bridge/bridge-nf-call-arptables", 0);
         tolerateGaps();
     }

@@ -38,7 +38,7 @@ public record HostTwins(NetworkNamespace host, NetlinkSocket socket) {
         var link = Links.list(socket).stream()
                 .filter(found -> found.name().equals(name))
                 .findFirst();
-        if (link.isEmpty() || !host.call(() -> TwinRequests.enable(name))) {
+        if (link.isEmpty() || !host.call(() -> Ipv6Requests.enable(name))) {
             return;
         }
         int index = link.get().index();

@@ -4,6 +4,7 @@ import dev.muster.net.plan.ForwardingOperation;
 import dev.muster.net.plan.ForwardingState;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Ipv6Addresses;
 import dev.muster.net.plan.Mac;
 import dev.muster.net.plan.Subnets;
 import java.util.ArrayList;
@@ -50,7 +51,13 @@ public final class OverlayBridge implements AutoCloseable {
      * @param nodeAddress this node's own address
      * @param ingress if true, the host is a member with the node's address, and the bridge has no address
      */
-    public record Shape(int vni, InterfaceAddress nodeAddress, Subnets subnets, int mtu, boolean ingress) {}
+    public record Shape(
+            int vni,
+            InterfaceAddress nodeAddress,
+            Subnets subnets,
+            int mtu,
+            boolean ingress,
+            Optional<Ipv6Addresses> ipv6) {}
 
     /** Where this host's end of the tunnels is. */
     public record Underlay(Ipv4 address, int port) {}
@@ -90,7 +97,7 @@ public final class OverlayBridge implements AutoCloseable {
             NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host, Shortcuts shortcuts) {
         var namespace = pins.open(pin);
         var socket = namespace.call(() -> {
-            BridgeSettings.write(!shape.ingress);
+            BridgeSettings.write(!shape.ingress, shape.ipv6.isPresent());
             return NetlinkSocket.open();
         });
         var adopted = new OverlayBridge(shape, underlay, namespace, socket, shortcuts);
@@ -183,6 +190,11 @@ public final class OverlayBridge implements AutoCloseable {
 
     public NetworkNamespace namespace() {
         return namespace;
+    }
+
+    /** A new router for the network's IPv6, if it has any. It is usable until this bridge is closed. */
+    public Optional<Ipv6Router> ipv6Router() {
+        return shape.ipv6.map(ipv6 -> new Ipv6Router(namespace, socket, BRIDGE, BRIDGE_INDEX, ipv6));
     }
 
     /** Runs the steps. A failed step does not prevent the others. */

@@ -2,7 +2,10 @@ package dev.muster.net.link;
 
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Ipv6Addresses;
+import dev.muster.net.plan.Mac;
 import dev.muster.net.plan.Subnets;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +17,9 @@ public final class SandboxLinks {
     private static final int LOOPBACK_INDEX = 1;
     /** The first index that we use, above those of links that the kernel creates by itself. */
     private static final int FIRST_INDEX = 100;
+
+    /** Only names the neighbour entry of the bridge: no link has this address. */
+    private static final String IPV6_ROUTER = "fe80::1";
 
     private final List<NetlinkRequest> requests = new ArrayList<>();
 
@@ -51,6 +57,15 @@ public final class SandboxLinks {
         subnets.beside(address).forEach(subnet -> requests.add(Routes.direct(index(position), subnet, address)));
     }
 
+    /** Gives a link its IPv6 address, and sends the packets for the network's subnet to the node's bridge. */
+    public void ipv6(int position, Ipv6Addresses ipv6, Ipv4 own, Ipv4 node) {
+        Ipv6Requests.require(name(position));
+        requests.add(Ipv6Requests.addressWithoutRoute(index(position), ipv6.octets(own), ipv6.prefixBits()));
+        var router = InetAddress.ofLiteral(IPV6_ROUTER).getAddress();
+        requests.add(Ipv6Requests.neighbour(index(position), router, new Mac(node)));
+        requests.add(Ipv6Requests.route(index(position), ipv6.prefix(), ipv6.prefixBits(), router));
+    }
+
     /** Removes a link, together with its other end, its addresses and its routes. */
     public void remove(int position) {
         requests.add(Links.delete(name(position)));
@@ -71,7 +86,7 @@ public final class SandboxLinks {
 
     /** Lets the container answer clients that come over IPv6 by this link. */
     public void answerIpv6(int position, InterfaceAddress address, Ipv4 gateway, int table) {
-        if (TwinRequests.enable(name(position))) {
+        if (Ipv6Requests.enable(name(position))) {
             requests.add(TwinRequests.address(index(position), address));
             requests.addAll(TwinRequests.wayBack(index(position), address.address(), gateway, table));
         }

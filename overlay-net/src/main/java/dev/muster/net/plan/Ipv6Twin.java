@@ -1,5 +1,6 @@
 package dev.muster.net.plan;
 
+import dev.muster.api.DualStack;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -11,7 +12,7 @@ import java.util.Optional;
  */
 public record Ipv6Twin(Ipv4 address) {
     /** A unique local prefix (RFC 4193). */
-    public static final String PREFIX = "fd4d:7573:7465::";
+    public static final String PREFIX = DualStack.PUBLISHED_PORTS_PREFIX;
 
     public static final int PREFIX_BITS = 96;
 

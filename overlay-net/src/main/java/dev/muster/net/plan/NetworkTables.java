@@ -1,5 +1,6 @@
 package dev.muster.net.plan;
 
+import dev.muster.api.DualStack;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkEndpoint;
@@ -29,8 +30,6 @@ public record NetworkTables(
         SortedMap<String, NetworkPeer> peers,
         SortedMap<String, NetworkEndpoint> endpoints,
         SortedMap<String, NetworkService> services) {
-    private static final String MTU = "com.docker.network.driver.mtu";
-
     /** VXLAN network identifiers have 24 bits (RFC 7348). */
     private static final int MAX_VNI = (1 << 24) - 1;
 
@@ -129,6 +128,10 @@ public record NetworkTables(
         return new Subnets(named.size() > 1 ? named : List.of(nodeAddress.subnet()));
     }
 
+    public Optional<Ipv6Addresses> ipv6() {
+        return DualStack.of(network).map(Ipv6Addresses::new);
+    }
+
     public boolean encrypted() {
         return NetworkFeatures.encrypted(network.getSpec());
     }
@@ -143,7 +146,7 @@ public record NetworkTables(
      * @param most the largest MTU that the data path allows
      */
     public int mtu(int most) {
-        var asked = network.getSpec().getDriver().getOptionsOrDefault(MTU, "");
+        var asked = network.getSpec().getDriver().getOptionsOrDefault(NetworkFeatures.MTU, "");
         return asked.matches("[0-9]{1,5}") ? Math.min(most, Integer.parseInt(asked)) : most;
     }
 

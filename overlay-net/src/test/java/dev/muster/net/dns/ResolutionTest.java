@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ResolutionTest {
@@ -20,12 +21,14 @@ final class ResolutionTest {
             new NetworkNames(
                     "front",
                     new Subnets(List.of(InterfaceAddress.parse("10.0.1.2/24").subnet())),
+                    Optional.empty(),
                     Map.of("web", List.of(FRONT_VIP), "idle", List.of()),
                     Map.of(FRONT_VIP, "web.front")),
             "back",
             new NetworkNames(
                     "shop_back",
                     new Subnets(List.of(InterfaceAddress.parse("10.0.2.2/24").subnet())),
+                    Optional.empty(),
                     Map.of("web", List.of(BACK_VIP), "db", List.of(BACK_VIP)),
                     Map.of()));
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The commands that are generated for a change. The kernel tests show that the kernel accepts them. */
 final class TableTextTest {
     private static final Ipv4 VIP = Ipv4.parse("10.0.1.100");
+    private static final VipText VIPS = new VipText(IpVersion.V4);
     private static final PublishedPort HTTP = new PublishedPort(PortProtocol.PROTOCOL_TCP, 80);
 
     private static Slots slots(int port, String... backends) {
@@ -37,7 +38,7 @@ final class TableTextTest {
 
     @Test
     void aReplacedTaskIsOneElement() {
-        assertThat(VipTable.changes(
+        assertThat(VIPS.elements(
                         vips(balance(VIP, slots(0, "10.0.1.11", "10.0.1.12"))),
                         vips(balance(VIP, slots(0, "10.0.1.11", "10.0.1.13")))))
                 .isEqualTo("""
@@ -48,7 +49,7 @@ final class TableTextTest {
 
     @Test
     void oneTaskMoreIsOneElementAndTheRuleThatCounts() {
-        assertThat(VipTable.changes(
+        assertThat(VIPS.elements(
                         vips(balance(VIP, slots(0, "10.0.1.11"))),
                         vips(balance(VIP, slots(0, "10.0.1.11", "10.0.1.12")), "10.0.1.12")))
                 .isEqualTo("""
@@ -63,19 +64,19 @@ final class TableTextTest {
     void theFirstTaskOpensAnAddressAndTheLastClosesIt() {
         var none = vips(balance(VIP, slots(0)));
         var one = vips(balance(VIP, slots(0, "10.0.1.11")));
-        assertThat(VipTable.changes(none, one)).isEqualTo("""
+        assertThat(VIPS.elements(none, one)).isEqualTo("""
             add chain ip muster vip-0a000164
             add element ip muster slots { 10.0.1.100 . 0 : 10.0.1.11 }
             add rule ip muster vip-0a000164 dnat to ip daddr . numgen inc mod 1 map @slots
             add element ip muster vips { 10.0.1.100 : goto vip-0a000164 }
             """);
-        assertThat(VipTable.changes(one, none)).isEqualTo("""
+        assertThat(VIPS.elements(one, none)).isEqualTo("""
             delete element ip muster vips { 10.0.1.100 }
             flush chain ip muster vip-0a000164
             delete chain ip muster vip-0a000164
             delete element ip muster slots { 10.0.1.100 . 0 }
             """);
-        assertThat(VipTable.changes(vips(Balance.empty()), none)).isEmpty();
+        assertThat(VIPS.elements(vips(Balance.empty()), none)).isEmpty();
     }
 
     private static HostTable.State host(Balance<PublishedPort> mesh, Map<PublishedPort, HostTable.Target> hostPorts) {

@@ -3,8 +3,10 @@ package dev.muster.stack.convert;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.Driver;
+import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
+import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.stack.document.Problems;
@@ -42,9 +44,6 @@ final class ObjectConverter {
                 .setInternal(entry.flag("internal"))
                 .setAttachable(entry.flag("attachable"));
         Driver.Builder driver = Driver.newBuilder().setName(OVERLAY);
-        if (entry.flag("enable_ipv6")) {
-            warnings.add(entry.keyAt("enable_ipv6") + ": network " + name + " has IPv4 only");
-        }
         entry.scalar("driver").filter(other -> !other.text().isEmpty()).ifPresent(other -> {
             driver.setName(other.text());
             if (!other.text().equals(OVERLAY)) {
@@ -54,7 +53,17 @@ final class ObjectConverter {
         });
         network.setDriver(driver.putAllOptions(Namespace.texts(entry.mapping("driver_opts"))));
         entry.mapping("ipam").ifPresent(ipam -> network.setIpam(ipam(ipam)));
-        return network.build();
+        return network.setIpv6(hasIpv6(name, entry, driver.getOptionsOrDefault(NetworkFeatures.MTU, "")))
+                .build();
+    }
+
+    private boolean hasIpv6(String name, Value.Mapping entry, String mtu) {
+        if (entry.flag("enable_ipv6") && mtu.matches("[0-9]{1,5}") && Integer.parseInt(mtu) < DualStack.SMALLEST_MTU) {
+            warnings.add(entry.keyAt("enable_ipv6") + ": network " + name
+                    + " has IPv4 only: IPv6 needs an MTU of at least " + DualStack.SMALLEST_MTU);
+            return false;
+        }
+        return entry.flag("enable_ipv6");
     }
 
     private static Ipam ipam(Value.Mapping ipam) {

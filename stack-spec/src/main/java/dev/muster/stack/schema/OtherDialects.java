@@ -64,8 +64,10 @@ final class OtherDialects {
             Map.entry("ports host_ip", "write the port as 127.0.0.1:8080:80"),
             Map.entry("ports name", "ports have no names: use a comment"),
             Map.entry("ports app_protocol", "leave it out: the port forwards any protocol"),
-            Map.entry("networks enable_ipv4", "leave it out: overlay networks are IPv4"),
-            Map.entry("networks enable_ipv6", "overlay networks are IPv4 only"),
+            Map.entry("networks enable_ipv4", "leave it out: overlay networks always have IPv4"),
+            Map.entry(
+                    "networks enable_ipv6",
+                    "remove the version line, or create the network with --ipv6 and name it as external"),
             Map.entry("networks priority", "leave it out: networks are joined in the order of their names"),
             Map.entry(
                     "networks gw_priority",

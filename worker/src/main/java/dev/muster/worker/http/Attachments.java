@@ -1,6 +1,7 @@
 package dev.muster.worker.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.DualStack;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
@@ -29,6 +30,9 @@ final class Attachments {
         var networks = Asked.JSON.createObjectNode();
         for (var attachment : container.task().getNetworksList()) {
             var address = attachment.getAddress().split("/", 2);
+            var network = network(container, attachment).orElse(Network.getDefaultInstance());
+            var address6 =
+                    DualStack.interfaceAddress(network, attachment.getAddress()).split("/", 2);
             var json = networks.putObject(name(container, attachment));
             json.putObject("IPAMConfig").put("IPv4Address", address[0]);
             json.putNull("Links");
@@ -42,9 +46,9 @@ final class Attachments {
                     .put("IPAddress", container.runs() ? address[0] : "")
                     .put("MacAddress", container.runs() ? mac(address[0]) : "")
                     .put("IPPrefixLen", address.length > 1 ? Integer.parseInt(address[1]) : 0)
-                    .put("IPv6Gateway", "")
-                    .put("GlobalIPv6Address", "")
-                    .put("GlobalIPv6PrefixLen", 0);
+                    .put("IPv6Gateway", DualStack.gateway(network))
+                    .put("GlobalIPv6Address", container.runs() ? address6[0] : "")
+                    .put("GlobalIPv6PrefixLen", address6.length > 1 ? Integer.parseInt(address6[1]) : 0);
             var names = json.putArray("DNSNames");
             names.add(container.name()).add(container.id().substring(0, 12));
             attachment.getAliasesList().forEach(names::add);

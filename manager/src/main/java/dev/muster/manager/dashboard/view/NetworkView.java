@@ -95,6 +95,7 @@ public record NetworkView(
                                 "range", config.map(one -> one.getRange()).orElse("")),
                         new ServiceView.Fact(
                                 "gateway", config.map(one -> one.getGateway()).orElse("")),
+                        new ServiceView.Fact("IPv6 subnet", network.getSubnet6()),
                         new ServiceView.Fact("kind", NetworksView.kind(network)),
                         new ServiceView.Fact(
                                 "stack",

@@ -1,0 +1,96 @@
+package dev.muster.manager.control;
+
+import dev.muster.api.DualStack;
+import dev.muster.api.IpamConfig;
+import dev.muster.api.Ipv6Subnet;
+import dev.muster.api.NetworkFeatures;
+import dev.muster.api.NetworkSpec;
+import dev.muster.api.Subnet;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks the IPv6 part of a network's spec. Its driver options have been checked before. Pure. */
+final class Ipv6SpecCheck {
+    /** Global and unique local addresses (RFC 4291, RFC 4193). */
+    private static final List<Ipv6Subnet> USABLE = List.of(subnet("2000::/3"), subnet("fc00::/7"));
+
+    /** Nodes use these between a host and the containers behind its published ports. */
+    private static final Ipv6Subnet PUBLISHED_PORTS = subnet(DualStack.PUBLISHED_PORTS_PREFIX + "/96");
+
+    private Ipv6SpecCheck() {}
+
+    static void check(NetworkSpec spec) {
+        var configs = spec.getIpam().getConfigsList().stream()
+                .filter(DualStack::isIpv6)
+                .toList();
+        if (!spec.getIpv6()) {
+            if (!configs.isEmpty()) {
+                throw invalid("subnet " + configs.getFirst().getSubnet()
+                        + " needs --ipv6, or enable_ipv6: true in a stack file");
+            }
+            return;
+        }
+        if (spec.getIngress()) {
+            throw ControlFailure.invalid(
+                    "the ingress network takes no --ipv6: published ports answer over IPv6 without it");
+        }
+        var mtu = spec.getDriver().getOptionsOrDefault(NetworkFeatures.MTU, "");
+        if (!mtu.isEmpty() && Integer.parseInt(mtu) < DualStack.SMALLEST_MTU) {
+            throw ControlFailure.invalid("IPv6 needs an MTU of at least " + DualStack.SMALLEST_MTU + ", not " + mtu);
+        }
+        if (configs.size() > 1) {
+            throw invalid("a network has at most one IPv6 subnet");
+        }
+        configs.forEach(config -> config(spec, config));
+    }
+
+    private static void config(NetworkSpec spec, IpamConfig config) {
+        var text = config.getSubnet();
+        var subnet = Ipv6Subnet.parse(text).orElseThrow(() -> invalid("invalid subnet " + text));
+        if (!Ipv6Subnet.address(text.substring(0, text.indexOf('/'))).equals(Optional.of(subnet.first()))) {
+            throw invalid("invalid subnet " + text + ": it should be " + subnet);
+        }
+        if (USABLE.stream().noneMatch(usable -> usable.contains(subnet))) {
+            throw invalid(
+                    "invalid subnet " + text + ": it must be part of " + USABLE.getFirst() + " or " + USABLE.getLast());
+        }
+        if (subnet.overlaps(PUBLISHED_PORTS)) {
+            throw invalid("subnet " + subnet + " overlaps with " + PUBLISHED_PORTS + ", which published ports use");
+        }
+        if (!config.getRange().isEmpty() || config.getAuxiliaryCount() > 0) {
+            throw invalid(
+                    "IPv6 addresses follow from the IPv4 addresses: give ranges and auxiliary addresses for the IPv4 subnet");
+        }
+        new DualStack(DualStack.subnets(spec.getIpam().getConfigsList()), subnet)
+                .shortage()
+                .ifPresent(shortage -> {
+                    throw invalid(shortage);
+                });
+        var gateway = subnet.first().add(BigInteger.valueOf(gatewayPosition(spec)));
+        if (!config.getGateway().isEmpty()
+                && !Ipv6Subnet.address(config.getGateway()).equals(Optional.of(gateway))) {
+            throw invalid("the IPv6 gateway follows from the IPv4 gateway: it is " + Ipv6Subnet.text(gateway) + ", not "
+                    + config.getGateway());
+        }
+    }
+
+    /** The position of the gateway in the first IPv4 subnet. */
+    private static long gatewayPosition(NetworkSpec spec) {
+        return spec.getIpam().getConfigsList().stream()
+                .filter(config -> !DualStack.isIpv6(config))
+                .findFirst()
+                .flatMap(config -> Subnet.parse(config.getSubnet())
+                        .flatMap(
+                                subnet -> Subnet.address(config.getGateway()).map(gateway -> gateway - subnet.first())))
+                .orElse(1L);
+    }
+
+    private static Ipv6Subnet subnet(String text) {
+        return Ipv6Subnet.parse(text).orElseThrow();
+    }
+
+    private static ControlFailure invalid(String problem) {
+        return ControlFailure.invalid("ipam configuration: " + problem);
+    }
+}

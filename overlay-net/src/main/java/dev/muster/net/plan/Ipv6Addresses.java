@@ -1,0 +1,42 @@
+package dev.muster.net.plan;
+
+import dev.muster.api.DualStack;
+import dev.muster.api.Ipv6Subnet;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/** The IPv6 addresses of a network, in the forms that the kernel and the resolver need. Tables name each by its IPv4 address. */
+public record Ipv6Addresses(DualStack stack) {
+    public int prefixBits() {
+        return stack.subnet().prefixBits();
+    }
+
+    /** The network's own address. */
+    public byte[] prefix() {
+        return Ipv6Subnet.octets(stack.subnet().first());
+    }
+
+    /** The IPv6 address that belongs to an IPv4 address, which must be in the network. */
+    public byte[] octets(Ipv4 address) {
+        return Ipv6Subnet.octets(number(address));
+    }
+
+    /** The same as text. */
+    public String text(Ipv4 address) {
+        return Ipv6Subnet.text(number(address));
+    }
+
+    public boolean contains(byte[] octets) {
+        return stack.subnet().contains(new BigInteger(1, octets));
+    }
+
+    /** Empty if no IPv4 address of the network belongs to this one. */
+    public Optional<Ipv4> ipv4(byte[] octets) {
+        return stack.ipv4(new BigInteger(1, octets)).map(Ipv4::of);
+    }
+
+    private BigInteger number(Ipv4 address) {
+        return stack.ipv6(address.number())
+                .orElseThrow(() -> new IllegalArgumentException(address + " is not in the subnets " + stack.ipv4()));
+    }
+}

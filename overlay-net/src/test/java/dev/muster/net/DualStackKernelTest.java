@@ -1,0 +1,143 @@
+package dev.muster.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.net.dns.DnsClient;
+import dev.muster.net.link.Lab;
+import dev.muster.net.link.NetworkNamespace;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The network "front" with IPv6: 10.0.1.11 is fd00:1::b, and the virtual address is fd00:1::64. */
+final class DualStackKernelTest {
+    private static final String VIP = "fd00:1::64";
+    /** As Java writes the addresses. */
+    private static final String PREFIX = "fd00:1:0:0:0:0:0:";
+
+    private static final String WEB1 = "web1 " + PREFIX + "14";
+    private static final String WEB2 = "web2 " + PREFIX + "14";
+
+    private ThreeHosts cluster;
+    private NetworkNamespace web1;
+    private NetworkNamespace inner;
+
+    @BeforeEach
+    void aClientBesideOneOfTwoTasks() {
+        cluster = new ThreeHosts();
+        cluster.tables.change(
+                "front",
+                network -> network.setSubnet6("fd00:1::/64")
+                        .getIpamBuilder()
+                        .addConfigsBuilder()
+                        .setSubnet("10.0.1.0/24"));
+        web1 = cluster.web("a", "web1", 11);
+        cluster.web("b", "web2", 12);
+        inner = cluster.bystander("a", "inner", 20, "front");
+    }
+
+    @AfterEach
+    void nothingRemains() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    void tasksAreReachedByAddressAndVirtualAddressAndSeeTheirClient() {
+        assertThat(Traffic.ask(inner, "fd00:1::b", 8080)).isEqualTo(WEB1);
+        assertThat(Traffic.ask(inner, "fd00:1::c", 8080)).isEqualTo(WEB2);
+        assertThat(ThreeHosts.answers(inner, VIP, 8080)).containsExactly(WEB1, WEB2);
+        assertThat(List.of(Traffic.askUdp(inner, VIP, 5353), Traffic.askUdp(inner, VIP, 5353)))
+                .containsExactlyInAnyOrder(WEB1, WEB2);
+        assertThat(ThreeHosts.answers(web1, VIP, 8080)).containsExactly("web1 " + PREFIX + "2", "web2 " + PREFIX + "b");
+        assertThat(Lab.shell(inner, "ping -c 1 -W 5 -s 4000 fd00:1::c; ping -c 1 -W 5 " + VIP))
+                .doesNotContain("100%");
+        assertThat(ThreeHosts.answers(inner, "10.0.1.100", 8080)).hasSize(2);
+    }
+
+    @Test
+    void whatCannotBeReachedFailsImmediately() {
+        assertThat(Traffic.ask(inner, VIP, 81)).contains("refused");
+        assertThat(Traffic.ask(inner, "2001:db8::1", 80)).containsIgnoringCase("unreachable");
+        cluster.tables.without("front", "web1").without("front", "web2");
+        cluster.program();
+        assertThat(Traffic.ask(inner, VIP, 8080)).contains("refused");
+    }
+
+    @Test
+    void aTaskThatDoesNotListenOrHasGoneCostsTheClientNothing() {
+        cluster.tables.task("front", "deaf", "s1", "b", "10.0.1.13/24", true);
+        cluster.program();
+        cluster.attach("b", "deaf", List.of(ClusterTables.attachment("front", "10.0.1.13/24")));
+        assertThat(ThreeHosts.answers(inner, VIP, 8080)).containsExactly(WEB1, WEB2);
+
+        cluster.tables.without("front", "deaf").without("front", "web1");
+        cluster.program();
+        try (var flow = Traffic.udp(inner, VIP, 5353)) {
+            assertThat(Traffic.ask(flow)).isEqualTo(WEB2);
+            cluster.tables.without("front", "web2").task("front", "web1", "s1", "a", "10.0.1.11/24", true);
+            cluster.program();
+            assertThat(Traffic.ask(flow)).isEqualTo(WEB1);
+        }
+    }
+
+    @Test
+    void namesHaveIpv6AddressesThatLeadBack() {
+        assertThat(DnsKernelTest.ask(inner, "web", DnsClient.AAAA).records()).containsExactly(PREFIX + "64");
+        assertThat(DnsKernelTest.ask(inner, "tasks.web", DnsClient.AAAA).records())
+                .containsExactlyInAnyOrder(PREFIX + "b", PREFIX + "c");
+        assertThat(DnsKernelTest.ask(web1, "web.back-name", DnsClient.AAAA))
+                .isEqualTo(new DnsClient.Answer(0, false, List.of(), -1));
+        var reversedPrefix = "0.".repeat(22) + "1.0.0.0.0.0.d.f.ip6.arpa";
+        assertThat(DnsKernelTest.ask(inner, "4.6." + reversedPrefix, DnsClient.PTR)
+                        .records())
+                .containsExactly("web.front-name");
+        assertThat(DnsKernelTest.ask(inner, "5.6." + reversedPrefix, DnsClient.PTR)
+                        .code())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void whateverIsDeletedComesBackAndARestartInterruptsNothing() {
+        var front = cluster.hidden("a", "net-front");
+        var accidents = List.of(
+                "ip link delete br0",
+                "ip link set br0 down",
+                "ip link delete vx0",
+                "ip link delete p0a000114",
+                "ip link set p0a000114 down",
+                "ip -6 address flush dev br0",
+                "ip -6 route flush dev br0",
+                "ip -6 neighbour flush dev br0 nud permanent",
+                "nft delete table ip6 muster");
+        try (var direct = Traffic.call(inner, "fd00:1::c", 8080)) {
+            for (var accident : accidents) {
+                Lab.shell(front, accident);
+                cluster.overlays.get("a").look();
+                assertThat(direct.ask()).as(accident).isEqualTo(WEB2);
+                assertThat(ThreeHosts.answers(inner, VIP, 8080)).as(accident).containsExactly(WEB1, WEB2);
+            }
+        }
+        try (var byVip = cluster.callUntil("web2", inner, VIP, 8080)) {
+            cluster.overlays.get("a").close();
+            assertThat(byVip.ask()).isEqualTo(WEB2);
+            cluster.start("a");
+            cluster.program();
+            assertThat(byVip.ask()).isEqualTo(WEB2);
+        }
+    }
+
+    @Test
+    void aContainerLeavesNoNeighbourBehind() {
+        cluster.tables.without("front", "inner");
+        cluster.overlays.get("a").detach("inner");
+        cluster.program();
+        for (var host : List.of("a", "b")) {
+            assertThat(Lab.shell(cluster.hidden(host, "net-front"), "ip -6 neighbour show nud permanent"))
+                    .contains("fd00:1::b ")
+                    .doesNotContain("fd00:1::14 ");
+        }
+    }
+}
