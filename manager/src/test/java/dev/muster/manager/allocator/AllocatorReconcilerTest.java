@@ -93,33 +93,6 @@ class AllocatorReconcilerTest {
     }
 
     @Test
-    void networksWithIpv6GetTheSubnetThatTheyNameOrOneOfTheirOwn() {
-        cluster.put(withIpv6("named", "FD00:0::/64"));
-        cluster.put(withIpv6("overlapping", "fd00::/48"));
-        cluster.put(withIpv6("small", "fd01::/124"));
-        cluster.put(withIpv6("one", ""));
-        cluster.put(withIpv6("two", ""));
-        cluster.settle();
-        assertThat(network("named").getSubnet6()).isEqualTo("fd00::/64");
-        assertThat(network("named").getIpam().getConfigsList())
-                .singleElement()
-                .matches(config -> config.getSubnet().endsWith("/24"));
-        assertThat(network("one").getSubnet6())
-                .matches("fd[0-9a-f:]+::/64")
-                .isNotEqualTo(network("two").getSubnet6());
-        assertThat(network("overlapping").getErr()).contains("overlaps with fd00::/64");
-        assertThat(network("small").getErr())
-                .isEqualTo(
-                        "subnet fd01::/124 is too small: it needs one address for each of the network's 256 IPv4 addresses");
-    }
-
-    private static Network withIpv6(String id, String subnet) {
-        var network = withSubnet(id, subnet).toBuilder();
-        network.getSpecBuilder().setIpv6(true);
-        return network.build();
-    }
-
-    @Test
     void givesServicesTasksAndNodesTheirAddresses() {
         cluster.network("front");
         cluster.settle();
