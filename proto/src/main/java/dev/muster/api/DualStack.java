@@ -68,14 +68,7 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
 
     /** Empty if the address is not in the network. */
     public Optional<BigInteger> ipv6(long address) {
-        long before = 0;
-        for (var part : ipv4) {
-            if (part.contains(address)) {
-                return Optional.of(subnet.first().add(BigInteger.valueOf(before + address - part.first())));
-            }
-            before += part.size();
-        }
-        return Optional.empty();
+        return Subnet.position(ipv4, address).map(position -> subnet.first().add(BigInteger.valueOf(position)));
     }
 
     /** The reverse of {@link #ipv6}. */
@@ -84,13 +77,6 @@ public record DualStack(List<Subnet> ipv4, Ipv6Subnet subnet) {
         if (position.signum() < 0 || position.bitLength() > Integer.SIZE) {
             return Optional.empty();
         }
-        long left = position.longValue();
-        for (var part : ipv4) {
-            if (left < part.size()) {
-                return Optional.of(part.first() + left);
-            }
-            left -= part.size();
-        }
-        return Optional.empty();
+        return Subnet.at(ipv4, position.longValue());
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.api;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,6 +54,30 @@ public record Subnet(long first, int prefixBits) {
     public static String text(long address) {
         return (address >> 24 & 0xff) + "." + (address >> 16 & 0xff) + "." + (address >> 8 & 0xff) + "."
                 + (address & 0xff);
+    }
+
+    /** The position of an address when these subnets are counted one after the other; empty if it is in none. */
+    public static Optional<Long> position(List<Subnet> subnets, long address) {
+        long before = 0;
+        for (var subnet : subnets) {
+            if (subnet.contains(address)) {
+                return Optional.of(before + address - subnet.first);
+            }
+            before += subnet.size();
+        }
+        return Optional.empty();
+    }
+
+    /** The address at a {@link #position}. */
+    public static Optional<Long> at(List<Subnet> subnets, long position) {
+        long left = position;
+        for (var subnet : subnets) {
+            if (left < subnet.size()) {
+                return Optional.of(subnet.first + left);
+            }
+            left -= subnet.size();
+        }
+        return Optional.empty();
     }
 
     public long size() {

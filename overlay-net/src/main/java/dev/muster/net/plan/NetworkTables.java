@@ -7,7 +7,6 @@ import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkPeer;
 import dev.muster.api.NetworkService;
-import dev.muster.api.Subnet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -122,9 +121,7 @@ public record NetworkTables(
     }
 
     public Subnets subnets() {
-        var named = network.getIpam().getConfigsList().stream()
-                .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
-                .toList();
+        var named = DualStack.subnets(network.getIpam().getConfigsList());
         return new Subnets(named.size() > 1 ? named : List.of(nodeAddress.subnet()));
     }
 

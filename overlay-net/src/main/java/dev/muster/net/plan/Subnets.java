@@ -21,25 +21,11 @@ public record Subnets(List<Subnet> all) {
 
     /** The position of an address when all subnets are counted one after the other; -1 if it is in none. */
     public int position(Ipv4 address) {
-        long before = 0;
-        for (var subnet : all) {
-            if (subnet.contains(address.number())) {
-                return (int) (before + address.number() - subnet.first());
-            }
-            before += subnet.size();
-        }
-        return -1;
+        return Subnet.position(all, address.number()).orElse(-1L).intValue();
     }
 
     /** The address at a {@link #position}. */
     public Optional<Ipv4> at(int position) {
-        long left = position;
-        for (var subnet : all) {
-            if (left < subnet.size()) {
-                return Optional.of(Ipv4.of(subnet.first() + left));
-            }
-            left -= subnet.size();
-        }
-        return Optional.empty();
+        return Subnet.at(all, position).map(Ipv4::of);
     }
 }
