@@ -109,7 +109,7 @@ public final class NetBenchMain {
     private void throughput(List<Way> ways) throws IOException {
         var connections = new LinkedHashMap<String, Throughput>();
         for (var way : ways) {
-            connections.put(way.name, new Throughput(way.client, way.server, way.address));
+            connections.put(way.name, new Throughput(way.client, way.server, way.address, System::nanoTime));
         }
         connections.values().forEach(connection -> connection.startReceiving(cluster.client));
         Throughput.pin(cluster.client, 0);

@@ -12,6 +12,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /**
  * One TCP connection that carries as much as it can, in short turns. The speed of a shared machine changes by a quarter
@@ -25,13 +26,16 @@ final class Throughput implements AutoCloseable {
     private static final Duration TURN = Duration.ofMillis(20);
     private static final int BLOCK = 128 * 1024;
 
+    private final LongSupplier nanoClock;
     private final SocketChannel sender;
     private final SocketChannel receiver;
     private final ByteBuffer block = ByteBuffer.allocateDirect(BLOCK);
     private long bytes;
     private long nanos;
 
-    Throughput(NetworkNamespace client, NetworkNamespace server, String address) throws IOException {
+    Throughput(NetworkNamespace client, NetworkNamespace server, String address, LongSupplier nanoClock)
+            throws IOException {
+        this.nanoClock = nanoClock;
         try (var listener = inside(server, () -> ServerSocketChannel.open(StandardProtocolFamily.INET))) {
             listener.bind(new InetSocketAddress(PORT));
             sender = inside(client, () -> SocketChannel.open(StandardProtocolFamily.INET));
@@ -52,9 +56,9 @@ final class Throughput implements AutoCloseable {
 
     void takeTurn() throws IOException {
         send(WARMING);
-        long begin = System.nanoTime();
+        long begin = nanoClock.getAsLong();
         bytes += send(TURN);
-        nanos += System.nanoTime() - begin;
+        nanos += nanoClock.getAsLong() - begin;
     }
 
     double gigabits() {
@@ -63,8 +67,8 @@ final class Throughput implements AutoCloseable {
 
     private long send(Duration time) throws IOException {
         long sent = 0;
-        long end = System.nanoTime() + time.toNanos();
-        while (System.nanoTime() - end < 0) {
+        long end = nanoClock.getAsLong() + time.toNanos();
+        while (nanoClock.getAsLong() - end < 0) {
             sent += sender.write(block.clear());
         }
         return sent;
