@@ -227,7 +227,7 @@ final class NetworkAllocation {
         }
     }
 
-    /** Cursors stay after a pass with refusals only, because each change starts another pass. */
+    /** If no network was allocated, nothing is stored: a moved cursor is a change, and would start another pass. */
     private void storeCursors() {
         state.cluster().filter(_ -> allocated).ifPresent(cluster -> {
             var moved = cluster.toBuilder().setVniCursor(vniCursor);

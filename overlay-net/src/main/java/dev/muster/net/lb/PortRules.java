@@ -17,7 +17,8 @@ record PortRules(IpVersion version, String name) {
     private static final String SELECTOR = "meta l4proto . th dport";
 
     /**
-     * The caller's chains send packets for the host to "local" before routing, and to "refusing" after it. A port that is bound to one address is ignored on all other addresses.
+     * The caller's chains send packets for the host to "local" before routing, and to "refusing" after it.
+     * A port that is bound to one address is ignored on all other addresses.
      * A connection that a task has not answered is forgotten after a second, just before the client retries, so the
      * retry can reach another task.
      */

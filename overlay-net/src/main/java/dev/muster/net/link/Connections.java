@@ -44,7 +44,7 @@ public final class Connections {
         return forget(NetlinkRequest.Family.INET, UDP, gone, Ipv4::octets);
     }
 
-    /** The same for flows to the IPv6 addresses that belong to these addresses. */
+    /** The same for flows over IPv6. The function gives the IPv6 address that belongs to an IPv4 address. */
     public static int forgetIpv6Datagrams(Set<Ipv4> gone, Function<Ipv4, byte[]> ipv6) {
         return forget(NetlinkRequest.Family.INET6, UDP, gone, ipv6);
     }

@@ -10,7 +10,10 @@
  * {@link dev.muster.net.link.OverlayBridge} is one network on this node, {@link dev.muster.net.link.HostLinks} is the
  * part in the host's own namespace, and {@link dev.muster.net.link.SandboxLinks} is a container's end.
  *
- * <p>Depends on {@code plan} only. Start reading at {@link dev.muster.net.link.OverlayBridge}.
+ * <p>{@link dev.muster.net.link.Ipv6Router} adds IPv6 to a bridge, and {@link dev.muster.net.link.Shortcuts} loads the
+ * BPF programs of its ports.
+ *
+ * <p>Depends on {@code plan} and {@code shortcut} only. Start reading at {@link dev.muster.net.link.OverlayBridge}.
  */
 @NullMarked
 package dev.muster.net.link;

@@ -21,7 +21,7 @@ public record Ipv6Addresses(DualStack stack) {
         return Ipv6Subnet.octets(number(address));
     }
 
-    /** The same as text. */
+    /** The result of {@link #octets}, as text. */
     public String text(Ipv4 address) {
         return Ipv6Subnet.text(number(address));
     }
