@@ -26,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,9 +209,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
             throw new IOException("cannot take over the connection", switched.cause());
         }
         request.close();
-        var output = new OutboundBytes(
-                channel, bytes -> bytes, () -> unattended(((DuplexChannel) channel).shutdownOutput()));
-        return new Duplex(input, output, () -> unattended(channel.close()));
+        var output =
+                new OutboundBytes(channel, bytes -> bytes, () -> whenSent(((DuplexChannel) channel)::shutdownOutput));
+        return new Duplex(input, output, () -> whenSent(channel::close));
+    }
+
+    /** Netty drops the bytes that still wait for the client when a direction ends, so the end queues behind them. */
+    private void whenSent(Supplier<Future<?>> ending) {
+        unattended(channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> unattended(ending.get())));
     }
 
     @Override

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class HttpServerTest {
@@ -210,6 +212,9 @@ class HttpServerTest {
         try (Client client = connect()) {
             client.send("GET /follow HTTP/1.1\r\n\r\n");
             assertThat(client.line()).isEqualTo("HTTP/1.1 200 OK");
+            while (!client.line().equals("first")) {
+                // A client that left earlier could be noticed by the write.
+            }
         }
         assertThat(gone.await(10, TimeUnit.SECONDS)).isTrue();
     }
@@ -267,9 +272,11 @@ class HttpServerTest {
         }
     }
 
-    @Test
-    void moreThanASocketHoldsArrivesAfterTheHalfClose() throws IOException {
-        int much = 16 << 20;
+    /** Several sizes, because it depends on the size whether the last bytes find room in the socket. */
+    @ParameterizedTest
+    @ValueSource(ints = {256, 320, 384, 448})
+    void moreThanASocketHoldsArrivesAfterTheHalfClose(int kibibytes) throws IOException {
+        int much = kibibytes << 10;
         router.add("POST", "/attach", e -> {
             try (Duplex duplex = e.hijack("application/vnd.raw")) {
                 duplex.input().readAllBytes();
@@ -282,7 +289,12 @@ class HttpServerTest {
                 // the head
             }
             client.channel().shutdownOutput();
-            assertThat(client.in().readAllBytes()).hasSize(much);
+            // Single bytes keep the client behind the handler, so some still wait when the handler closes.
+            int received = 0;
+            while (client.in().read() >= 0) {
+                received++;
+            }
+            assertThat(received).isEqualTo(much);
         }
     }
 
