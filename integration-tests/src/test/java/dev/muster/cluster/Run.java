@@ -22,9 +22,10 @@ public record Run(List<String> command, int exit, String out, String err) {
         return ok().lines().map(String::stripTrailing).toList();
     }
 
+    /** The outcome comes first, because reports cut long messages. */
     @Override
     public String toString() {
-        return String.join(" ", command) + " → exit " + exit + "\n" + out + err;
+        return "exit " + exit + ": " + err + out + "\n← " + String.join(" ", command);
     }
 
     /** Runs a command to its end; one that takes longer than the bound is killed and fails. */

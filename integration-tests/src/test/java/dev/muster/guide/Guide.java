@@ -121,11 +121,16 @@ final class Guide implements AutoCloseable {
     void somethingOfEachKindIsThere() {
         Set<String> seen = new TreeSet<>();
         contents().forEach((host, now) -> seen.addAll(now.moreThan(bare.get(host))));
-        assertThat(seen).isEqualTo(bare.get(1).counts().keySet());
+        assertThat(seen).isEqualTo(bare.get(1).items().keySet());
     }
 
     void nothingIsLeft() {
-        Eventually.within(CONVERGED, () -> assertThat(contents()).isEqualTo(bare));
+        Eventually.within(
+                CONVERGED,
+                () -> contents()
+                        .forEach((host, now) -> assertThat(now.changesSince(bare.get(host)))
+                                .as("host %s", host)
+                                .isEmpty()));
     }
 
     List<TaskView> running(String service) {
