@@ -36,6 +36,18 @@ class StackObjectsTest {
     }
 
     @Test
+    void aNetworkWithoutIpv4GetsAWarning() {
+        var stack = Stacks.of("""
+            services:
+              web: {image: nginx, networks: [without, with]}
+            networks:
+              without: {enable_ipv4: false, enable_ipv6: true}
+              with: {enable_ipv4: true}
+            """);
+        assertThat(stack.parsed().warnings()).singleElement().asString().contains("network without has IPv4 too");
+    }
+
+    @Test
     void createsTheNetworksThatServicesUse() throws Exception {
         String file = """
             services:

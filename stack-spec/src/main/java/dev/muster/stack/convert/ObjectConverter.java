@@ -53,6 +53,10 @@ final class ObjectConverter {
         });
         network.setDriver(driver.putAllOptions(Namespace.texts(entry.mapping("driver_opts"))));
         entry.mapping("ipam").ifPresent(ipam -> network.setIpam(ipam(ipam)));
+        if (entry.scalar("enable_ipv4").isPresent() && !entry.flag("enable_ipv4")) {
+            warnings.add(entry.keyAt("enable_ipv4") + ": network " + name
+                    + " has IPv4 too: overlay networks always have it");
+        }
         return network.setIpv6(hasIpv6(name, entry, driver.getOptionsOrDefault(NetworkFeatures.MTU, "")))
                 .build();
     }
