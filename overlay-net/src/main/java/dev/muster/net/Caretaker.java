@@ -25,8 +25,8 @@ final class Caretaker implements AutoCloseable {
     /** The number of rounds in half a minute, which is as long as a task waits for its networks. */
     private static final int ROUNDS = 10;
 
-    /** The checks use at most a hundredth of one processor, no matter how large the networks are. */
-    private static final int SHARE = 100;
+    /** With this pause, a repair still ends within 10 s. */
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(6);
 
     private final ReentrantLock lock;
     private final Condition closing;
@@ -87,11 +87,20 @@ final class Caretaker implements AutoCloseable {
                 if (worked.isEmpty()) {
                     return;
                 }
-                pause = Math.max(PAUSE.toNanos(), SHARE * worked.getAsLong());
+                pause = pauseAfter(Duration.ofNanos(worked.getAsLong())).toNanos();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * The checks aim at a hundredth of one processor. They take more to keep their interval, but never more than a
+     * tenth.
+     */
+    static Duration pauseAfter(Duration worked) {
+        long longest = Math.max(LONG_PAUSE.toNanos(), 10 * worked.toNanos());
+        return Duration.ofNanos(Math.clamp(100 * worked.toNanos(), PAUSE.toNanos(), longest));
     }
 
     /**

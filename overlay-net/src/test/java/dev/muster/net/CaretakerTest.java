@@ -2,10 +2,13 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CaretakerTest {
     private long now = 7_000_000_000L;
@@ -47,5 +50,11 @@ final class CaretakerTest {
             caretaker.perform(List.of(duty));
         }
         assertThat(said).containsExactly("no such device", "no such device");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3000", "40, 4000", "100, 6000", "600, 6000", "2000, 20000"})
+    void largeNetworksAreCheckedInTimeUnlessThatTakesATenthOfAProcessor(long workedMillis, long pauseMillis) {
+        assertThat(Caretaker.pauseAfter(Duration.ofMillis(workedMillis))).hasMillis(pauseMillis);
     }
 }
