@@ -10,6 +10,7 @@ import dev.muster.net.link.RulesetGeneration;
 import dev.muster.net.tunnel.Tunnels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,8 +99,9 @@ final class ForeignFirewalls implements AutoCloseable {
                         nftables.run(commands);
                         return true;
                     } catch (NftablesException e) {
+                        // The caller reports a chain that stays closed, once.
                         LOG.log(
-                                System.Logger.Level.WARNING,
+                                System.Logger.Level.DEBUG,
                                 "the chain {0} cannot be changed: {1}",
                                 chain.name(),
                                 e.getMessage());
@@ -124,19 +126,34 @@ final class ForeignFirewalls implements AutoCloseable {
     }
 
     private static PreflightFinding finding(OverlayConfig config, ForeignChain chain) {
-        var links = "{ \"" + config.prefix() + "-egress\", \"" + config.prefix() + "-ingress\" }";
-        var byHand = chain.forwards()
-                ? "Let it accept the packets of Muster's links: nft insert rule " + chain.name() + " iifname " + links
-                        + " accept, and the same with oifname."
-                : "Let it accept UDP port " + config.vxlanPort() + " from the other hosts, and "
-                        + Tunnels.ports(config.vxlanPort()) + " for encrypted networks.";
+        var remedy = chain.isFirewalld() ? throughFirewalld(config) : byHand(config, chain);
         return new PreflightFinding(
                 WARNING,
                 "firewall",
                 "The chain " + chain.name() + " drops "
                         + (chain.forwards() ? "forwarded packets" : "packets for this host")
                         + " that it does not know.",
-                byHand + (mayOpen(config) ? "" : " Or start musterd with --open-firewall."));
+                remedy + (mayOpen(config) ? "" : " Or start musterd with --open-firewall."));
+    }
+
+    private static String byHand(OverlayConfig config, ForeignChain chain) {
+        var links = "{ \"" + config.prefix() + "-egress\", \"" + config.prefix() + "-ingress\" }";
+        return chain.forwards()
+                ? "Let it accept the packets of Muster's links: nft insert rule " + chain.name() + " iifname " + links
+                        + " accept, and the same with oifname."
+                : "Let it accept UDP port " + config.vxlanPort() + " from the other hosts, and "
+                        + Tunnels.ports(config.vxlanPort()) + " for encrypted networks.";
+    }
+
+    /** From version 2.2 on, firewalld lets no other program change its chains. */
+    private static String throughFirewalld(OverlayConfig config) {
+        var ports = Stream.concat(Stream.of(config.vxlanPort()), Tunnels.ports(config.vxlanPort()).stream())
+                .map(port -> " --add-port=" + port + "/udp")
+                .collect(Collectors.joining());
+        return """
+            Let firewalld accept Muster's links and tunnels: firewall-cmd --permanent --zone=trusted \
+            --add-interface=%1$s-egress --add-interface=%1$s-ingress; firewall-cmd --permanent%2$s; \
+            firewall-cmd --reload.""".formatted(config.prefix(), ports);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,24 @@ final class FirewallKernelTest {
             Lab.shell(host, "rules=$(iptables-save); echo \"$rules\" | iptables-restore");
             cluster.overlays.get("c").look();
             assertThat(Lab.shell(host, "iptables -S")).contains("muster-mu").isEqualTo(before);
+        }
+    }
+
+    /** As firewalld does from version 2.2 on. */
+    @Test
+    void aFirewallThatOwnsItsTableStaysClosedAndIsNotListedAsOpened() {
+        try (var cluster = new ThreeHosts();
+                var owner = cluster.hosts.get("c").call(Nftables::open)) {
+            cluster.web("a", "web1", 11);
+            owner.run("table inet firewalld { flags owner; chain filter_FORWARD {"
+                    + " type filter hook forward priority 10; reject; }; }");
+
+            cluster.permit(OPEN_FIREWALL, true);
+
+            assertThat(cluster.overlays.get("c").describe().getOpenedFirewallsList())
+                    .isEmpty();
+            assertThat(Traffic.ask(cluster.client, HOST, 80)).doesNotStartWith("web1");
+            assertThat(Traffic.ask(cluster.client, "10.88.0.1", 80)).startsWith("web1");
         }
     }
 }

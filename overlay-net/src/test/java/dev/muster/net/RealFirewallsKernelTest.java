@@ -49,21 +49,52 @@ final class RealFirewallsKernelTest {
 
     @Test
     void besideFirewalld() {
-        var bus = "export DBUS_SYSTEM_BUS_ADDRESS=unix:path=" + directory + "/bus; ";
-        try (var firewalld = Background.start(host, directory.resolve("log"), bus + """
+        try (var _ = firewalld()) {
+            worksBeside(bus() + "firewall-cmd --reload", "nft -s list table inet firewalld");
+        }
+    }
+
+    @Test
+    void theCommandsThatAWarningNamesOpenFirewalld() {
+        try (var _ = firewalld()) {
+            var remedy = ForeignFirewalls.dropping(cluster.config("a"), host)
+                    .getFirst()
+                    .remedy();
+            Lab.shell(host, bus() + remedy.substring(remedy.indexOf("firewall-cmd"), remedy.indexOf(". Or")));
+            cluster.overlays.get("a").look();
+
+            everythingWorks();
+            assertThat(Traffic.ask(cluster.client, HOST, 9001)).doesNotStartWith("host");
+            assertThat(Traffic.ask(web1, "10.0.0.2", 9001))
+                    .as("the ingress network still does not lead to the host")
+                    .doesNotStartWith("host");
+        }
+    }
+
+    private String bus() {
+        return "export DBUS_SYSTEM_BUS_ADDRESS=unix:path=" + directory + "/bus; ";
+    }
+
+    /** Returns when firewalld runs. */
+    private Background firewalld() {
+        var firewalld = Background.start(host, directory.resolve("log"), bus() + """
                 cd %s; mkdir firewalld
                 printf 'DefaultZone=public\\nCleanupModulesOnExit=no\\n' >firewalld/firewalld.conf
                 mount -t tmpfs tmpfs /run
                 dbus-daemon --session --fork --address="$DBUS_SYSTEM_BUS_ADDRESS"
                 /usr/sbin/firewalld --nofork --nopid --system-config "$PWD/firewalld" --log-target console
-                """.formatted(directory))) {
+                """.formatted(directory));
+        try {
             Traffic.until("firewalld runs", () -> {
                 assertThat(firewalld.process().isAlive()).as(firewalld.output()).isTrue();
-                return Lab.shell(host, bus + "firewall-cmd --state || true")
+                return Lab.shell(host, bus() + "firewall-cmd --state || true")
                         .strip()
                         .equals("running");
             });
-            worksBeside(bus + "firewall-cmd --reload", "nft -s list table inet firewalld");
+            return firewalld;
+        } catch (AssertionError e) {
+            firewalld.close();
+            throw e;
         }
     }
 

@@ -77,6 +77,10 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
         }
     }
 
+    public boolean isFirewalld() {
+        return name.contains(" firewalld ");
+    }
+
     /** Whether the chain drops packets that match no rule. */
     public boolean drops() {
         return dropsByPolicy || finalRefusal().isPresent();
@@ -103,7 +107,7 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
         }
         var text = new StringBuilder();
         marked.forEach(rule -> SlotsText.line(text, "delete rule " + name + " handle " + rule.handle));
-        var command = name.contains(" firewalld ")
+        var command = isFirewalld()
                 ? "insert rule " + name
                 : finalRefusal()
                         .map(rule -> "insert rule " + name + " handle " + rule.handle)
