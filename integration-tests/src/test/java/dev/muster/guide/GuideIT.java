@@ -152,7 +152,7 @@ class GuideIT {
     /** How many containers the hosts have. */
     private long containers() {
         return guide.contents().values().stream()
-                .mapToLong(host -> host.counts().get("shims"))
+                .mapToLong(host -> host.items().get("shims").size())
                 .sum();
     }
 
