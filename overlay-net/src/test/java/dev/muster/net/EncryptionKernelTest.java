@@ -72,6 +72,17 @@ final class EncryptionKernelTest {
     }
 
     @Test
+    void aPacketOfTheNetworksMtuPassesInOnePiece() {
+        assertThat(Lab.shell(client, "ip link show eth1; ping -c 3 -i 0.1 -W 5 -M do -s 1362 10.0.2.12"))
+                .contains("mtu 1390", " 0% packet loss");
+        assertThat(Lab.shell(cluster.hidden("a", "tunnels"), "ip -o link")
+                        .lines()
+                        .filter(link -> link.contains(" muw")))
+                .isNotEmpty()
+                .allMatch(link -> link.contains("mtu 1440"));
+    }
+
+    @Test
     void aConnectionOutlivesTheDaemonAndAllKeys() {
         var first = cluster.overlays.get("a").describe().getTunnelKeysList();
         try (var call = Traffic.call(client, "10.0.2.100", 7000)) {

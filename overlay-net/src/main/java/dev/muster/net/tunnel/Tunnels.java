@@ -159,9 +159,11 @@ public final class Tunnels implements AutoCloseable {
     private void create(TunnelLinks home, String name, String settings) {
         if (!TunnelLinks.createInKernel(place.socket, name)) {
             WireGuard.startProcess(place.host, name);
+            // The process sets an MTU of its own while it starts. It has done so when it accepts settings.
+            WireGuard.configure(place.host, name, settings);
         }
         TunnelLinks.resize(place.socket, name, place.mtu - OVERHEAD);
-        // This must precede the move: wireguard-go looks for its link on the host until it accepts settings.
+        // This must precede the move: wireguard-go looks for its link on the host to learn the new MTU.
         WireGuard.configure(place.host, name, settings);
         home.take(place.socket, name);
     }
