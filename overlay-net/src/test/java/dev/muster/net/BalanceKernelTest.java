@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.PublishMode;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
@@ -85,6 +86,19 @@ final class BalanceKernelTest {
     void sctpAssociationsAreBalancedByPublishedPort() {
         publish(ClusterTables.port(PortProtocol.PROTOCOL_SCTP, 3868, Sctp.ECHO_PORT));
         eachServesOneAssociation(List.of(web1, web2), cluster.client, "10.88.0.3", 3868, ThreeHosts.CLIENT);
+    }
+
+    @Test
+    void sctpReachesAPortInHostMode() {
+        var port = ClusterTables.port(PortProtocol.PROTOCOL_SCTP, 3868, Sctp.ECHO_PORT).toBuilder()
+                .setPublishMode(PublishMode.PUBLISH_HOST)
+                .build();
+        var spec = new SandboxSpec("own", "own", List.of(), List.of(port), List.of(), List.of(), List.of(), true);
+        var own = cluster.enter(cluster.overlays.get("a").attach(spec));
+        try (var server = Sctp.echoServer(own, cluster.lab.directory().resolve("own"))) {
+            Sctp.exchange(cluster.client, "10.88.0.1", 3868);
+            assertThat(server.output()).contains(ThreeHosts.CLIENT);
+        }
     }
 
     /** The containers have one address each, because usrsctp chooses its source address without regard to routes. */

@@ -108,10 +108,8 @@ final class DnsKernelTest {
     }
 
     @Test
-    void aDeadResolverCostsAboutASecond() {
-        long start = System.nanoTime();
+    void withoutAResolverOutsideOtherNamesFail() {
         assertThat(ask(web, "example.known", DnsClient.A).code()).isEqualTo(2);
-        assertThat((System.nanoTime() - start) / 1_000_000).isLessThan(2500);
     }
 
     @Test

@@ -1,8 +1,11 @@
 package dev.muster.net;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.net.dns.DnsClient;
+import dev.muster.net.link.Capture;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
@@ -139,5 +142,47 @@ final class DualStackKernelTest {
                     .contains("fd00:1::b ")
                     .doesNotContain("fd00:1::14 ");
         }
+    }
+
+    @Test
+    void anEncryptedNetworkCarriesIpv6InItsTunnels() {
+        cluster.tables
+                .network("secret", 4100, false, false)
+                .member("secret", "a", "10.0.4.2/24")
+                .member("secret", "b", "10.0.4.3/24")
+                .task("secret", "one", "", "a", "10.0.4.5/24", true)
+                .task("secret", "other", "", "b", "10.0.4.6/24", true)
+                .change("secret", network -> {
+                    network.setSubnet6("fd00:4::/64")
+                            .getIpamBuilder()
+                            .addConfigsBuilder()
+                            .setSubnet("10.0.4.0/24");
+                    network.getSpecBuilder().getDriverBuilder().putOptions("encrypted", "");
+                });
+        // The hosts learn each other's keys in the second round.
+        cluster.program();
+        cluster.program();
+        var one = cluster.attach("a", "one", List.of(ClusterTables.attachment("secret", "10.0.4.5/24")));
+        var other = cluster.attach("b", "other", List.of(ClusterTables.attachment("secret", "10.0.4.6/24")));
+        cluster.traffic.serveTcp(other, 7000, "a-secret");
+
+        try (var wire = Capture.open(cluster.lab.outside())) {
+            Traffic.until(
+                    "the tunnel carries",
+                    () -> Traffic.ask(one, "fd00:4::6", 7000).startsWith("a-secret"));
+            assertThat(wire.raw()).isNotEmpty().noneMatch(frame -> new String(frame, ISO_8859_1).contains("a-secret"));
+        }
+        assertThat(Lab.shell(one, "ping -c 1 -W 5 -s 4000 fd00:4::6")).doesNotContain("100%");
+    }
+
+    @Test
+    void aDataPathThatIsTooNarrowForIpv6IsNamed() {
+        cluster.overlays.get("c").close();
+        Lab.shell(cluster.hosts.get("c"), "ip link set eth0 mtu 1300");
+        var narrow = cluster.start("c");
+        cluster.tables.member("front", "c", "10.0.1.4/24");
+
+        assertThatThrownBy(() -> narrow.program(cluster.tables.of("c")))
+                .hasMessageContaining("IPv6 needs an MTU of 1280, and this node's data path leaves 1250");
     }
 }

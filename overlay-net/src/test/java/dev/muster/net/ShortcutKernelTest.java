@@ -189,4 +189,24 @@ final class ShortcutKernelTest {
         cluster.overlays.get("b").look();
         assertThat(Lab.tables(host)).contains("chain screening").doesNotContain("notrack");
     }
+
+    @Test
+    void rulesOfLegacyIptablesTurnTrackingOnToo() {
+        var host = cluster.hosts.get("b");
+        Lab.shell(host, "iptables-legacy -A INPUT -p udp -m state --state UNTRACKED -j DROP");
+        cluster.overlays.get("b").look();
+        assertThat(Traffic.ask(inner, "10.0.1.12", 8080)).startsWith("web2");
+    }
+
+    /** The kernel refuses the program, because a filter of another kind has its place. */
+    @Test
+    void aNetworkWorksWithoutShortcuts() {
+        Lab.shell(front, "tc filter delete block 1; tc filter add block 1 prio 1 protocol ip u32 match u32 0 0");
+        cluster.overlays.get("a").look();
+
+        var late = cluster.bystander("a", "late", 21, "front");
+
+        assertThat(Lab.shell(front, "tc filter show block 1")).doesNotContain("bpf");
+        assertThat(ThreeHosts.answers(late, VIP, 8080)).containsExactly("web1 10.0.1.21", "web2 10.0.1.21");
+    }
 }

@@ -74,6 +74,22 @@ class AllocatorReconcilerTest {
     }
 
     @Test
+    void afterTheLastVniComesTheFirstFreeOne() {
+        int last = (1 << 24) - 1;
+        cluster.replace(cluster.state().cluster().orElseThrow().toBuilder()
+                .setVniCursor(last - 1)
+                .build());
+        cluster.network("one");
+        cluster.settle();
+        cluster.network("two");
+        cluster.settle();
+        assertThat(network("one").getVni()).isEqualTo(last);
+        assertThat(network("two").getVni())
+                .as("4096 belongs to the ingress network")
+                .isEqualTo(4097);
+    }
+
+    @Test
     void aSubnetThatIsTakenIsRefusedWithTheReasonUntilItIsFree() {
         cluster.network("one");
         cluster.settle();

@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Which of several servers' answers is used. */
@@ -37,7 +38,12 @@ final class ForwardTest {
 
     /** The answer's code, in a namespace where {@link OutsideDns} may listen. */
     private static int ask(NetworkNamespace from, String... servers) throws InterruptedException {
-        var loop = new Loop(System::nanoTime);
+        return ask(System::nanoTime, from, servers);
+    }
+
+    private static int ask(LongSupplier nanoClock, NetworkNamespace from, String... servers)
+            throws InterruptedException {
+        var loop = new Loop(nanoClock);
         var answers = new ArrayBlockingQueue<ByteBuffer>(2);
         var message = ByteBuffer.wrap(DnsClient.query(NAME, DnsClient.A, 0));
         var request = new Forward.Request(
@@ -73,6 +79,14 @@ final class ForwardTest {
             var host = lab.host("a", "10.88.0.1");
             outside.delay(1500);
             assertThat(ask(host, Lab.GATEWAY, "10.88.0.77")).isEqualTo(DnsMessage.NOERROR);
+        }
+    }
+
+    /** The clock stands still, so no timeout can bring the answer. */
+    @Test
+    void aServerWithAClosedPortCostsNoWait() throws InterruptedException {
+        try (var lab = Lab.open()) {
+            assertThat(ask(() -> 0, lab.host("a", "10.88.0.1"), Lab.GATEWAY)).isEqualTo(DnsMessage.SERVFAIL);
         }
     }
 }
