@@ -6,9 +6,14 @@ import dev.muster.api.PortProtocol;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
 
 /**
  * Throughput and DNS of the overlay on the real kernel, compared with a manually configured VXLAN:
@@ -105,32 +110,46 @@ public final class NetBenchMain {
         return box;
     }
 
-    /** Compares each way with the first. */
+    /** Compares each way with the first. Each round has new connections, because single connections differ a little. */
     private void throughput(List<Way> ways) throws IOException {
-        var connections = new LinkedHashMap<String, Throughput>();
+        Throughput.pin(cluster.client, 0);
+        var sums = new HashMap<Way, Double>();
+        var order = new ArrayList<>(ways);
+        var random = new SplittableRandom(1);
+        for (int round = 0; round < rounds; round++) {
+            Collections.shuffle(order, random);
+            round(order).forEach((way, gigabits) -> sums.merge(way, gigabits, Double::sum));
+        }
         for (var way : ways) {
-            connections.put(way.name, new Throughput(way.client, way.server, way.address, System::nanoTime));
+            System.out.printf(
+                    Locale.ROOT,
+                    "net.%s\t%.3f\ttimes\t%.1f Gb/s, one connection at a time, %d turns%n",
+                    way.name,
+                    sums.getOrDefault(way, 0.0) / sums.getOrDefault(ways.getFirst(), 0.0),
+                    sums.getOrDefault(way, 0.0) / rounds,
+                    rounds * TURNS_PER_ROUND);
+        }
+    }
+
+    /** The Gb/s of one connection on each way. */
+    private Map<Way, Double> round(List<Way> ways) throws IOException {
+        var connections = new LinkedHashMap<Way, Throughput>();
+        for (var way : ways) {
+            connections.put(way, new Throughput(way.client, way.server, way.address, System::nanoTime));
         }
         connections.values().forEach(connection -> connection.startReceiving(cluster.client));
-        Throughput.pin(cluster.client, 0);
-        int turns = rounds * TURNS_PER_ROUND;
-        for (int turn = 0; turn < turns; turn++) {
+        for (int turn = 0; turn < TURNS_PER_ROUND; turn++) {
             for (var connection : connections.values()) {
                 connection.takeTurn();
             }
         }
-        double baseline = connections.firstEntry().getValue().gigabits();
-        for (var way : connections.entrySet()) {
-            try (var connection = way.getValue()) {
-                System.out.printf(
-                        Locale.ROOT,
-                        "net.%s\t%.3f\ttimes\t%.1f Gb/s, one connection, %d turns%n",
-                        way.getKey(),
-                        connection.gigabits() / baseline,
-                        connection.gigabits(),
-                        turns);
+        var gigabits = new HashMap<Way, Double>();
+        for (var entry : connections.entrySet()) {
+            try (var connection = entry.getValue()) {
+                gigabits.put(entry.getKey(), connection.gigabits());
             }
         }
+        return gigabits;
     }
 
     /**
