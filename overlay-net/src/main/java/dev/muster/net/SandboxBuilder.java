@@ -116,6 +116,7 @@ final class SandboxBuilder {
                             tables.nodeAddress().address()));
             if (tables.ingress()) {
                 SandboxLinks.acceptFromAnywhere(SandboxLinks.name(plug.position));
+                SandboxLinks.inheritMarks();
                 links.markedRoute(
                         plug.position,
                         plug.network.tables().nodeAddress().address(),

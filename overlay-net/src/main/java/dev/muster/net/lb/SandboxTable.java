@@ -73,8 +73,9 @@ public final class SandboxTable {
               }
             }
             """.formatted(NAME, dnsUdpPort, dnsTcpPort));
-        ingress.ifPresent(on ->
-                text.append(frame(on)).append(on.zones ? zones(on.link) : "").append(entries(on.entries)));
+        ingress.ifPresent(on -> text.append(frame(on))
+                .append(on.zones ? zones(on.link) : oneZone(on.link))
+                .append(entries(on.entries)));
         return text.toString();
     }
 
@@ -139,9 +140,8 @@ public final class SandboxTable {
     }
 
     /**
-     * Every packet of a client renews the mark, not only the first. So a UDP client that a load balancer moves to
-     * another host gets its answers through that host. A packet without a mark comes from another container and is
-     * dropped, so services that publish a port cannot reach each other this way.
+     * A connection gets its mark with its first packet. A TCP socket inherits the mark from that packet
+     * (tcp_fwmark_accept), so that its replies need not be routed a second time.
      *
      * <p>A UDP or SCTP server that is bound to no address answers from the address of the route to the client, which is that of
      * the egress link. So the packets of such a client are translated to that address.
@@ -155,13 +155,9 @@ public final class SandboxTable {
               map zones {
                 typeof ether saddr : ct zone
               }
-              chain arriving {
-                type filter hook prerouting priority mangle; policy accept;
-                iifname "%2$s" ct direction original ct mark set ether saddr map @entries
-                iifname "%2$s" ct direction original ct mark & 0x%3$x != 0x%4$x drop
-              }
               chain answering {
                 type nat hook prerouting priority dstnat; policy accept;
+                iifname "%2$s" ct mark set ether saddr map @entries meta l4proto tcp meta mark set ct mark
                 iifname "%2$s" meta l4proto { udp, sctp } fib saddr oifname "%5$s" dnat to %6$s
               }
               chain replying {
@@ -184,17 +180,35 @@ public final class SandboxTable {
     /**
      * A client may use the same source port towards two hosts, and both connections then have the same addresses and
      * ports here. Each host's connections are tracked in a separate zone, so the kernel sees two connections and gives
-     * the later one another port. Their replies share one zone.
+     * the later one another port. Their replies share one zone. A packet without a zone comes from another container
+     * and is dropped, so services that publish a port cannot reach each other this way.
      */
     private static String zones(String link) {
         return """
-            table ip %s {
+            table ip %1$s {
               chain telling {
                 type filter hook prerouting priority raw; policy accept;
-                iifname "%s" ct original zone set ether saddr map @zones
+                iifname "%2$s" ct original zone set ether saddr map @zones accept
+                iifname "%2$s" drop
               }
             }
             """.formatted(NAME, link);
+    }
+
+    /**
+     * Without zones, every packet of a client renews the mark. So a UDP client that a load balancer moves to another
+     * host gets its answers through that host.
+     */
+    private static String oneZone(String link) {
+        return """
+            table ip %1$s {
+              chain arriving {
+                type filter hook prerouting priority mangle; policy accept;
+                iifname "%2$s" ct direction original ct mark set ether saddr map @entries
+                iifname "%2$s" ct direction original ct mark & 0x%3$x != 0x%4$x drop
+              }
+            }
+            """.formatted(NAME, link, MARK_MASK, MARK);
     }
 
     private static String mark(Ipv4 host) {

@@ -34,6 +34,11 @@ public final class SandboxLinks {
         Sysctl.write("ipv4/conf/" + link + "/rp_filter", 0);
     }
 
+    /** Lets an accepted TCP socket keep the mark of its first packet, and with it the route for marked packets. */
+    public static void inheritMarks() {
+        Sysctl.write("ipv4/tcp_fwmark_accept", 1);
+    }
+
     /** The index of the container's interface at a position. */
     public static int index(int position) {
         return FIRST_INDEX + position;
