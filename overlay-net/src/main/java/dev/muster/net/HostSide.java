@@ -46,6 +46,7 @@ final class HostSide implements AutoCloseable {
     private final HostLinks links;
     private final HostTable table;
     private final InterfaceAddress egress;
+    private final Ipv4 underlay;
     private final int tunnelPort;
     private final TunnelTracking tracking;
     private final int mtu;
@@ -83,6 +84,7 @@ final class HostSide implements AutoCloseable {
         this.table = table;
         this.egress =
                 EgressPool.gateway(InterfaceAddress.parse(config.egressSubnet()).subnet());
+        this.underlay = Ipv4.parse(config.underlayAddress());
         this.tunnelPort = config.vxlanPort();
         this.tracking = new TunnelTracking(host);
         this.mtu = mtu;
@@ -331,7 +333,8 @@ final class HostSide implements AutoCloseable {
         open.keySet().removeAll(reserved());
         var addressed = new HashMap<>(hostPortAddresses);
         addressed.putAll(meshAddresses);
-        var frame = new HostTable.Frame(links.egressLink(), egress, links.ingressLink(), tunnelPort, tracking.needed());
+        var untracked = Optional.of(underlay).filter(_ -> !tracking.needed());
+        var frame = new HostTable.Frame(links.egressLink(), egress, links.ingressLink(), tunnelPort, untracked);
         var state = new HostTable.State(frame, peers, mesh, open, addressed, closed);
         table.apply(state);
         var network = Optional.ofNullable(ingress);

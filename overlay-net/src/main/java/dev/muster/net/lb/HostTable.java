@@ -41,10 +41,10 @@ public final class HostTable implements AutoCloseable {
      *
      * @param egress the egress bridge's address and subnet
      * @param tunnelPort UDP port of the tunnels between hosts
-     * @param tunnelsTracked whether the packets of the tunnels pass connection tracking
+     * @param untracked the host's address for the tunnels, if their packets skip connection tracking
      */
     public record Frame(
-            String egressLink, InterfaceAddress egress, String ingressLink, int tunnelPort, boolean tunnelsTracked) {}
+            String egressLink, InterfaceAddress egress, String ingressLink, int tunnelPort, Optional<Ipv4> untracked) {}
 
     /**
      * The content of the table.
@@ -124,7 +124,10 @@ public final class HostTable implements AutoCloseable {
         text.append(new PortRules(IpVersion.V4, name).frame(state.frame.ingressLink))
                 .append(frame(name, state.frame))
                 .append(guards(name, state.frame))
-                .append(state.frame.tunnelsTracked ? "" : untracked(name, state.frame));
+                .append(state.frame
+                        .untracked
+                        .map(own -> untracked(name, own, state.frame.tunnelPort))
+                        .orElse(""));
 
         return text.append(changes(name, state.emptied(), state)).toString();
     }
@@ -204,18 +207,18 @@ public final class HostTable implements AutoCloseable {
     }
 
     /** Exempts the tunnels' packets from connection tracking, which none of our rules needs for them. */
-    private static String untracked(String name, Frame frame) {
+    private static String untracked(String name, Ipv4 own, int port) {
         return """
             table ip %1$s {
               chain screening {
-                udp dport %2$d ip saddr @peers notrack
+                ip daddr %3$s udp dport %2$d notrack
               }
               chain tunnelling {
                 type filter hook output priority raw; policy accept;
                 udp dport %2$d notrack
               }
             }
-            """.formatted(name, frame.tunnelPort);
+            """.formatted(name, port, own);
     }
 
     static String changes(String name, State before, State after) {

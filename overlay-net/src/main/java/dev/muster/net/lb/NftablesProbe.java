@@ -31,7 +31,8 @@ public final class NftablesProbe {
             nftables.run(HostTable.whole(
                     "muster-probe",
                     new HostTable.State(
-                            new HostTable.Frame("lo", new InterfaceAddress(SAMPLE, 24), "lo", 4789, false),
+                            new HostTable.Frame(
+                                    "lo", new InterfaceAddress(SAMPLE, 24), "lo", 4789, Optional.of(SAMPLE)),
                             new TreeSet<>(Set.of(SAMPLE)),
                             new Balance<>(mesh),
                             new TreeMap<>(),

@@ -10,6 +10,7 @@ import dev.muster.net.plan.PublishedPort;
 import dev.muster.net.plan.Slots;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -81,7 +82,8 @@ final class TableTextTest {
 
     private static HostTable.State host(Balance<PublishedPort> mesh, Map<PublishedPort, HostTable.Target> hostPorts) {
         return new HostTable.State(
-                new HostTable.Frame("mu-egress", InterfaceAddress.parse("172.18.0.1/16"), "mu-ingress", 4789, true),
+                new HostTable.Frame(
+                        "mu-egress", InterfaceAddress.parse("172.18.0.1/16"), "mu-ingress", 4789, Optional.empty()),
                 new TreeSet<>(Set.of(Ipv4.parse("10.88.0.2"))),
                 mesh,
                 new TreeMap<>(hostPorts),
