@@ -12,12 +12,15 @@ package dev.muster.net.lb;
 final class SecondChance {
     private SecondChance() {}
 
-    /** @param from the match that selects packets from tasks; may be empty */
+    /**
+     * The set names no size. The kernel limits it to 65,535 elements anyway, but reserves 2 MB for a named limit.
+     *
+     * @param from the match that selects packets from tasks; may be empty
+     */
     static String chains(IpVersion version, String from) {
         return """
               set repeated {
                 type %2$s . inet_service . inet_service
-                size 65535
                 flags dynamic,timeout
                 timeout 3s
               }
