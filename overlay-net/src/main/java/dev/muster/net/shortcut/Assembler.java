@@ -14,6 +14,7 @@ final class Assembler {
     private static final int REGISTER = 0x08;
     private static final int ADD = 0x07;
     private static final int AND = 0x57;
+    private static final int SHIFT_RIGHT = 0x77;
     private static final int XOR = 0xa7;
     private static final int MOVE = 0xb7;
     private static final int LOAD = 0x61;
@@ -115,6 +116,14 @@ final class Assembler {
 
     Assembler add(Register target, int value) {
         return emit(ADD | IMMEDIATE, target, Register.R0, 0, value);
+    }
+
+    Assembler add(Register target, Register source) {
+        return emit(ADD | REGISTER, target, source, 0, 0);
+    }
+
+    Assembler shiftRight(Register target, int bits) {
+        return emit(SHIFT_RIGHT | IMMEDIATE, target, Register.R0, 0, bits);
     }
 
     Assembler and(Register target, int mask) {

@@ -43,7 +43,7 @@ import java.time.Duration;
  */
 public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean tracked, boolean intoPeer) {
     public static final int FLOW_BYTES = 24;
-    public static final int WAY_BYTES = 24;
+    public static final int WAY_BYTES = 32;
     public static final int NOTE_BYTES = 32;
 
     /** Below TCP's shortest retransmission timeout (200 ms), so that a repeated packet always crosses the bridge. */
@@ -53,7 +53,6 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     private static final int MAP_LOOKUP_ELEM = 1;
     private static final int MAP_UPDATE_ELEM = 2;
     private static final int SKB_STORE_BYTES = 9;
-    private static final int L3_CSUM_REPLACE = 10;
     private static final int L4_CSUM_REPLACE = 11;
     private static final int CLONE_REDIRECT = 13;
     private static final int REDIRECT = 23;
@@ -77,8 +76,8 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
 
     // Positions in a frame with an IPv4 header without options.
     private static final int AT_MAC_END = 2;
-    private static final int AT_IP_CHECKSUM = 24;
     private static final int AT_ADDRESSES = 26;
+    private static final int AT_TCP_PORTS = 34;
     private static final int AT_TCP_SEQUENCE = 38;
     private static final int AT_TCP_CHECKSUM = 50;
     private static final int HEADERS_BYTES = 50;
@@ -89,12 +88,14 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     private static final int HEADERS = -62;
     private static final Field MAC_START = new Field(STACK, HEADERS, SHORT);
     private static final Field MAC_END = new Field(STACK, HEADERS + AT_MAC_END, INT);
+    private static final Field IP_START = new Field(STACK, HEADERS + 14, LONG);
     private static final Field VERSION = new Field(STACK, HEADERS + 14, BYTE);
     private static final Field FRAGMENT = new Field(STACK, HEADERS + 20, SHORT);
     private static final Field PROTOCOL = new Field(STACK, HEADERS + 23, BYTE);
+    private static final Field IP_CHECKSUM = new Field(STACK, HEADERS + 24, SHORT);
     private static final Field SOURCE = new Field(STACK, HEADERS + AT_ADDRESSES, INT);
     private static final Field DESTINATION = new Field(STACK, HEADERS + 30, INT);
-    private static final Field TCP_PORTS = new Field(STACK, HEADERS + 34, INT);
+    private static final Field TCP_PORTS = new Field(STACK, HEADERS + AT_TCP_PORTS, INT);
     private static final Field TCP_NUMBERS = new Field(STACK, HEADERS + AT_TCP_SEQUENCE, LONG);
     private static final Field TCP_SEQUENCE_START = new Field(STACK, HEADERS + AT_TCP_SEQUENCE, BYTE);
     private static final Field TCP_FLAGS_WORD = new Field(STACK, HEADERS + 46, INT);
@@ -106,7 +107,11 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     private static final Field FLOW_PORT = new Field(STACK, HEADERS + 18, INT);
     private static final Field FLOW_MAC_END = new Field(STACK, HEADERS + 22, INT);
 
-    private static final int NEW_WAY = -88;
+    // The start of the IP header is kept here meanwhile.
+    private static final Field KEPT_START = new Field(STACK, -112, LONG);
+    private static final Field KEPT_REST = new Field(STACK, -104, INT);
+
+    private static final int NEW_WAY = -96;
     private static final Field NOTE_INDEX = new Field(STACK, -4, INT);
 
     // R8 points at a way. It is changed in place: the kernel reuses a replaced element while others may still read it.
@@ -115,9 +120,11 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     private static final Field WAY_MAC_END = new Field(R8, 12, INT);
     private static final Field WAY_SOURCE = new Field(R8, 16, INT);
     private static final Field WAY_DESTINATION = new Field(R8, 20, INT);
+    private static final Field WAY_CHECKSUM_CHANGE = new Field(R8, 24, INT);
 
     // R9 points at the note: a flow, and the sequence numbers of the packet that is crossing the bridge.
     private static final Field NOTE_VNI = new Field(R9, 0, INT);
+    private static final Field NOTE_SOURCE = new Field(R9, 12, INT);
     private static final Field NOTE_TCP_PORTS = new Field(R9, 20, INT);
     private static final Field NOTE_TCP_NUMBERS = new Field(R9, 24, LONG);
 
@@ -125,6 +132,7 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     private static final int OUR_MAC_START = 0x4202;
     private static final int IPV4_WITHOUT_OPTIONS = 0x45;
     private static final int FRAGMENTED = 0xff3f;
+    private static final int SUM_MASK = 0xffff;
     private static final int TCP = 6;
     private static final int FIN_SYN_RST = 0x07;
     private static final int RST = 0x04;
@@ -143,6 +151,7 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     public byte[] entering() {
         var code = new Assembler().set(R6, R1);
         readHeaders(code);
+        code.set(KEPT_START, IP_START).set(KEPT_REST, FLOW_MAC_END);
         code.set(FLOW, vni).set(FLOW_PORT, PORT).set(FLOW_MAC_END, MAC_END);
         code.call(KTIME_GET_COARSE_NS).set(R7, R0);
         findWay(code, FLOW, "unknown");
@@ -182,6 +191,12 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
         code.jumpIf(TCP_NUMBERS, DIFFERENT, NOTE_TCP_NUMBERS, "done");
         findWay(code, NOTE_VNI, "done");
         code.set(WAY_MAC_END, MAC_END).set(WAY_SOURCE, SOURCE).set(WAY_DESTINATION, DESTINATION);
+        code.pointAt(R1, NOTE_SOURCE)
+                .set(R2, Long.BYTES)
+                .pointAt(R3, SOURCE)
+                .set(R4, Long.BYTES)
+                .set(R5, 0);
+        code.call(CSUM_DIFF).set(WAY_CHECKSUM_CHANGE, R0);
         code.set(WAY_PORT, PORT).call(KTIME_GET_COARSE_NS).add(R0, validity()).set(WAY_END, R0);
         code.label("done").set(NOTE_VNI, 0);
         code.label(PASS).set(R0, TC_ACT_OK).exit();
@@ -236,7 +251,7 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
                 .set(R4, CHANGED_BYTES)
                 .set(R5, 0);
         code.call(CSUM_DIFF).set(R9, R0);
-        correct(code, L4_CSUM_REPLACE, AT_TCP_CHECKSUM, 0);
+        correctTcpChecksum(code, 0);
         write(code, AT_TCP_SEQUENCE, TCP_NUMBERS, CHANGED_BYTES);
         code.set(R1, FOR_TRACKING).set(MARK, R1);
     }
@@ -246,24 +261,32 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
         code.jumpIf(R0, EQUAL, 0, PASS).set(R9, R0);
     }
 
-    /** Gives the packet the addresses of its way. R9 holds the difference for both checksums. */
+    /** Gives the packet the addresses of its way. Calls of the kernel are costly, so all headers are written at once. */
     private static void translate(Assembler code) {
-        code.jumpIf(MAC_END, EQUAL, WAY_MAC_END, "addresses");
-        write(code, AT_MAC_END, WAY_MAC_END, Integer.BYTES);
-        code.label("addresses").jumpIf(SOURCE, DIFFERENT, WAY_SOURCE, "changed");
+        code.jumpIf(MAC_END, DIFFERENT, WAY_MAC_END, "changed").jumpIf(SOURCE, DIFFERENT, WAY_SOURCE, "changed");
         code.jumpIf(DESTINATION, EQUAL, WAY_DESTINATION, "translated");
-        code.label("changed").pointAt(R1, SOURCE).set(R2, Long.BYTES);
-        code.pointAt(R3, WAY_SOURCE).set(R4, Long.BYTES).set(R5, 0);
-        code.call(CSUM_DIFF).set(R9, R0);
-        correct(code, L4_CSUM_REPLACE, AT_TCP_CHECKSUM, BPF_F_PSEUDO_HDR);
-        correct(code, L3_CSUM_REPLACE, AT_IP_CHECKSUM, 0);
-        write(code, AT_ADDRESSES, WAY_SOURCE, Long.BYTES);
+        code.label("changed").set(IP_START, KEPT_START).set(FLOW_MAC_END, KEPT_REST);
+        code.set(MAC_END, WAY_MAC_END).set(SOURCE, WAY_SOURCE).set(DESTINATION, WAY_DESTINATION);
+        code.set(R9, WAY_CHECKSUM_CHANGE);
+        correctIpChecksum(code);
+        correctTcpChecksum(code, BPF_F_PSEUDO_HDR);
+        write(code, AT_MAC_END, MAC_END, AT_TCP_PORTS - AT_MAC_END);
         code.label("translated");
     }
 
-    private static void correct(Assembler code, int function, int position, int flags) {
-        code.set(R1, R6).set(R2, position).set(R3, 0).set(R4, R9).set(R5, flags);
-        code.call(function).jumpIf(R0, DIFFERENT, 0, DROP);
+    /** Adds the change in R9 to the checksum in the copy (RFC 1624). Three rounds bring all carries back. */
+    private static void correctIpChecksum(Assembler code) {
+        code.set(R1, IP_CHECKSUM).flip(R1, SUM_MASK).add(R1, R9);
+        for (int round = 0; round < 3; round++) {
+            code.set(R2, R1).shiftRight(R2, Short.SIZE).and(R1, SUM_MASK).add(R1, R2);
+        }
+        code.flip(R1, SUM_MASK).set(IP_CHECKSUM, R1);
+    }
+
+    /** Adds the change in R9 to the checksum in the packet. */
+    private static void correctTcpChecksum(Assembler code, int flags) {
+        code.set(R1, R6).set(R2, AT_TCP_CHECKSUM).set(R3, 0).set(R4, R9).set(R5, flags);
+        code.call(L4_CSUM_REPLACE).jumpIf(R0, DIFFERENT, 0, DROP);
     }
 
     private static void write(Assembler code, int position, Field from, int bytes) {
