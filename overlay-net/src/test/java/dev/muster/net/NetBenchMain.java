@@ -25,6 +25,7 @@ public final class NetBenchMain {
 
     private final ThreeHosts cluster;
     private final int rounds;
+    private final SplittableRandom random = new SplittableRandom(1);
 
     private record Way(String name, NetworkNamespace client, NetworkNamespace server, String address) {}
 
@@ -114,11 +115,8 @@ public final class NetBenchMain {
     private void throughput(List<Way> ways) throws IOException {
         Throughput.pin(cluster.client, 0);
         var sums = new HashMap<Way, Double>();
-        var order = new ArrayList<>(ways);
-        var random = new SplittableRandom(1);
         for (int round = 0; round < rounds; round++) {
-            Collections.shuffle(order, random);
-            round(order).forEach((way, gigabits) -> sums.merge(way, gigabits, Double::sum));
+            round(ways).forEach((way, gigabits) -> sums.merge(way, gigabits, Double::sum));
         }
         for (var way : ways) {
             System.out.printf(
@@ -138,8 +136,11 @@ public final class NetBenchMain {
             connections.put(way, new Throughput(way.client, way.server, way.address, System::nanoTime));
         }
         connections.values().forEach(connection -> connection.startReceiving(cluster.client));
+        var order = new ArrayList<>(connections.values());
         for (int turn = 0; turn < TURNS_PER_ROUND; turn++) {
-            for (var connection : connections.values()) {
+            // A connection is faster after one that has used the same code.
+            Collections.shuffle(order, random);
+            for (var connection : order) {
                 connection.takeTurn();
             }
         }
