@@ -10,8 +10,8 @@ import java.util.random.RandomGenerator;
  *
  * @param clock wall-clock time, for stored timestamps
  * @param nanoTime monotonic time, for timeouts
- * @param random for ids, jitter and arbitrary choices; split per use
- * @param secureRandom for keys and tokens
+ * @param random for ids, jitter and arbitrary choices; not thread-safe, so split it for each thread
+ * @param secureRandom for keys and tokens, and for ids that several threads draw
  */
 public record TimeAndRandomness(
         InstantSource clock,

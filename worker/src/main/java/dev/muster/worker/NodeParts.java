@@ -51,7 +51,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 ociRuntime,
                 clock,
                 sources.nanoTime(),
-                sources.random().split(),
+                sources.secureRandom(),
                 ContainerdRuntime.defaultParallelStarts(host.cpus()));
         var logs = LogSpool.open(
                 data.resolve("logs"),
@@ -88,7 +88,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 work,
                 HostProbe.architecture(),
                 sources.clock(),
-                sources.random().split());
+                sources.secureRandom());
     }
 
     static void makeDirectory(Path directory) {

@@ -13,9 +13,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /**
  * Stores images in containerd. This class pulls them itself, because containerd's API does not offer its puller.
@@ -50,7 +50,7 @@ public final class ContainerdImages implements ImageService {
             Path workDir,
             String architecture,
             InstantSource clock,
-            RandomGenerator random) {
+            Random random) {
         this.client = client;
         this.registries = registries;
         this.store = new ContentStore(client);

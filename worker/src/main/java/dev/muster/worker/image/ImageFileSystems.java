@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
+import java.util.Random;
 import java.util.stream.Stream;
 
 /** Mounts an image's file system for reading, to copy from it. */
@@ -36,10 +36,10 @@ final class ImageFileSystems {
     private final ContainerdClient client;
     private final ImageRecords records;
     private final Path workDir;
-    private final RandomGenerator random;
+    private final Random random;
 
     /** Unmounts anything that an earlier process left when it ended during a copy. */
-    ImageFileSystems(ContainerdClient client, ImageRecords records, Path workDir, RandomGenerator random) {
+    ImageFileSystems(ContainerdClient client, ImageRecords records, Path workDir, Random random) {
         this.client = client;
         this.records = records;
         this.workDir = workDir;

@@ -20,7 +20,7 @@ import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
+import java.util.Random;
 
 /**
  * containerd's image records, which protect their images from garbage collection, and the leases that protect an image
@@ -39,9 +39,9 @@ final class ImageRecords {
 
     private final ContainerdClient client;
     private final InstantSource clock;
-    private final RandomGenerator random;
+    private final Random random;
 
-    ImageRecords(ContainerdClient client, InstantSource clock, RandomGenerator random) {
+    ImageRecords(ContainerdClient client, InstantSource clock, Random random) {
         this.client = client;
         this.clock = clock;
         this.random = random;

@@ -15,7 +15,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.random.RandomGenerator;
+import java.util.Random;
 
 /**
  * The unpacked layers of images: one committed snapshot per chain of layers, shared by all images that begin with it.
@@ -26,9 +26,9 @@ final class LayerStack {
     private static final Duration UNPACK_LIMIT = Duration.ofMinutes(30);
 
     private final ContainerdClient client;
-    private final RandomGenerator random;
+    private final Random random;
 
-    LayerStack(ContainerdClient client, RandomGenerator random) {
+    LayerStack(ContainerdClient client, Random random) {
         this.client = client;
         this.random = random;
     }

@@ -15,8 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 
 /**
  * Runs commands inside containers. Starting is expensive, so only a few commands start at a time. The number of running
@@ -39,10 +39,10 @@ final class CommandRunner {
     private final ExitWatch exits;
     private final Path pipes;
     private final LongSupplier nanos;
-    private final RandomGenerator random;
+    private final Random random;
     private final Turnstile starts;
 
-    CommandRunner(ContainerdClient client, ExitWatch exits, Path pipes, LongSupplier nanos, RandomGenerator random) {
+    CommandRunner(ContainerdClient client, ExitWatch exits, Path pipes, LongSupplier nanos, Random random) {
         this.client = client;
         this.exits = exits;
         this.pipes = pipes;

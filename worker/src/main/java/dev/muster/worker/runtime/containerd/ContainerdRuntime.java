@@ -32,8 +32,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 
 /**
  * Runs containers with containerd 1.6 and an {@link OciRuntime}. Keeps no state of its own about containers: containerd
@@ -84,7 +84,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             OciRuntime ociRuntime,
             InstantSource clock,
             LongSupplier nanos,
-            RandomGenerator random,
+            Random random,
             int parallelStarts) {
         this.client = client;
         this.host = HostProbe.read(config.containersCgroup(), config.initBinary(), AppArmor.load());

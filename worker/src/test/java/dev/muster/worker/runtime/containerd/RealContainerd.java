@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
+import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 
 /** A private containerd for tests, below /tmp, with its own cgroup; everything is gone when it is closed. */
 public final class RealContainerd implements AutoCloseable {
 
-    public static final RandomGenerator RANDOM = RandomGenerator.getDefault();
+    public static final Random RANDOM = new Random();
 
     private final Path directory;
     private final ContainerdDaemon daemon;
