@@ -347,10 +347,11 @@ class GuideIT {
         assertThat(guide.type("muster service rm web db cache api myapp owned pair trained")
                         .lines())
                 .containsExactly("web", "db", "cache", "api", "myapp", "owned", "pair", "trained");
-        guide.nothingIsLeft();
-        guide.type("muster network rm my_overlay_network").ok();
+        // Before the check, so that its failure leaves the later classes their names.
         guide.type("muster secret rm db_password").ok();
         guide.type("muster config rm greeting").ok();
+        guide.nothingIsLeft();
+        guide.type("muster network rm my_overlay_network").ok();
         for (String kind : List.of("service", "secret", "config")) {
             assertThat(guide.type("muster " + kind + " ls -q").ok()).isEmpty();
         }
