@@ -93,6 +93,7 @@ class AgentTest {
 
         awaitState(manager, 1, TASK_RUNNING);
         awaitState(manager, 2, TASK_RUNNING);
+        await("acknowledged", () -> !manager.acknowledged.isEmpty());
         assertThat(manager.acknowledged).containsExactly(generation(1, 3));
     }
 
