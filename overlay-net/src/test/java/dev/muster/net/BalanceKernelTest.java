@@ -7,6 +7,8 @@ import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -147,5 +149,33 @@ final class BalanceKernelTest {
         cluster.overlays.values().forEach(Overlay::look);
         assertThat(Traffic.ask(near, "10.5.0.3", 80)).isEqualTo("far 10.7.0.3");
         assertThat(Traffic.ask(near, "10.6.0.100", 80)).isEqualTo("far 10.7.0.3");
+    }
+
+    @Test
+    void aSocketOfTheMeshHasTheMarkOfItsEntryHost() {
+        try (var _ = cluster.callUntil("web1", cluster.client, "10.88.0.3", 80)) {
+            assertThat(Lab.shell(web1, "ss -tne state established")).contains("fwmark:0x4d000004");
+        }
+    }
+
+    /** The socket is connected, so it hears only the host that it has asked. */
+    @Test
+    void aUdpClientThatMovesToAnotherHostIsAnsweredThroughThatHost() throws IOException {
+        cluster.tables.without("ingress", "web2");
+        cluster.program();
+        try (var socket = Traffic.udp(cluster.client, "10.88.0.2", 53)) {
+            int port = socket.getLocalPort();
+            for (var host : List.of("10.88.0.2", "10.88.0.3", "10.88.0.2")) {
+                socket.connect(new InetSocketAddress(host, 53));
+                assertThat(Traffic.ask(socket)).as(host).isEqualTo(WEB1);
+                assertThat(socket.getLocalPort()).isEqualTo(port);
+            }
+        }
+    }
+
+    @Test
+    void theKernelBoundsTheSetOfRepeatedConnections() {
+        assertThat(Lab.shell(cluster.hosts.get("a"), "nft list set ip muster-mu repeated"))
+                .contains("size 65535");
     }
 }
