@@ -20,6 +20,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -212,9 +213,11 @@ class HttpServerTest {
         try (Client client = connect()) {
             client.send("GET /follow HTTP/1.1\r\n\r\n");
             assertThat(client.line()).isEqualTo("HTTP/1.1 200 OK");
-            while (!client.line().equals("first")) {
-                // A client that left earlier could be noticed by the write.
+            while (!client.line().isEmpty()) {
+                // the head
             }
+            // The client stays until the write has ended, so that the write cannot be what notices it.
+            assertThat(List.of(client.line(), client.line())).containsExactly("5", "first");
         }
         assertThat(gone.await(10, TimeUnit.SECONDS)).isTrue();
     }
@@ -272,7 +275,7 @@ class HttpServerTest {
         }
     }
 
-    /** Several sizes, because it depends on the size whether the last bytes find room in the socket. */
+    /** With some of these sizes, the last bytes find no room in the socket. */
     @ParameterizedTest
     @ValueSource(ints = {256, 320, 384, 448})
     void moreThanASocketHoldsArrivesAfterTheHalfClose(int kibibytes) throws IOException {
