@@ -63,7 +63,7 @@ public final class Background implements AutoCloseable {
             throw new IllegalStateException("interrupted while waiting for " + command, e);
         }
         if (process.exitValue() != 0) {
-            throw new AssertionError(String.join(" ", command) + " → exit " + process.exitValue() + "\n" + out());
+            throw new AssertionError(new Run(command, process.exitValue(), out(), "").toString());
         }
     }
 
