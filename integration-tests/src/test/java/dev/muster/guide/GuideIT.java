@@ -347,7 +347,7 @@ class GuideIT {
         assertThat(guide.type("muster service rm web db cache api myapp owned pair trained")
                         .lines())
                 .containsExactly("web", "db", "cache", "api", "myapp", "owned", "pair", "trained");
-        // Before the check, so that its failure leaves the later classes their names.
+        // Later classes use the same names, so remove them even if the check below fails.
         guide.type("muster secret rm db_password").ok();
         guide.type("muster config rm greeting").ok();
         guide.nothingIsLeft();

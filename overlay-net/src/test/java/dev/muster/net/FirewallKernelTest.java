@@ -66,7 +66,7 @@ final class FirewallKernelTest {
         }
     }
 
-    /** As firewalld does from version 2.2 on. */
+    /** firewalld owns its table from version 2.2 on. */
     @Test
     void aFirewallThatOwnsItsTableStaysClosedAndIsNotListedAsOpened() {
         try (var cluster = new ThreeHosts();

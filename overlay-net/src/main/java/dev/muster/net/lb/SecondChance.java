@@ -13,7 +13,7 @@ final class SecondChance {
     private SecondChance() {}
 
     /**
-     * The set names no size. The kernel limits it to 65,535 elements anyway, but reserves 2 MB for a named limit.
+     * The set names no size. The kernel limits it to 65,535 elements anyway, and would reserve 2 MB for that size.
      *
      * @param from the match that selects packets from tasks; may be empty
      */
