@@ -8,27 +8,16 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemovedNode;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.raft.RaftCaller.Appends;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.AdminProtocolServiceGrpc;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,69 +32,24 @@ class CallerCheckTest {
 
     private TestManagers managers;
     private TestManagers.Manager first;
-    private ManagedChannel connection;
+    private RaftCaller caller;
 
     @BeforeEach
     void aManagerAndAConnectionOfAnother() {
         managers = new TestManagers(directory, 1000);
         first = managers.startLeading("n1");
-        var tls = managers.tls("n8", NodeRole.ROLE_MANAGER);
-        connection = NettyChannelBuilder.forTarget(managers.address("n1"))
-                .sslContext(GrpcUtil.buildSslContextForClient(
-                        new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(), true)))
-                .build();
+        caller = RaftCaller.of(managers, "n1");
     }
 
     @AfterEach
     void stop() {
-        connection.shutdownNow();
+        caller.close();
         managers.close();
     }
 
-    /** Entries for the leader: what is answered, and at last how it ends. */
-    private static final class Appends implements StreamObserver<AppendEntriesReplyProto> {
-        private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
-        private final StreamObserver<AppendEntriesRequestProto> stream;
-
-        Appends(ManagedChannel connection) {
-            stream = RaftServerProtocolServiceGrpc.newStub(connection).appendEntries(this);
-        }
-
-        /** The answer to a request of a long-gone leader: a member that receives it says that it is outdated. */
-        Object answer() throws InterruptedException {
-            return answer("n1");
-        }
-
-        /** The same for a request that is addressed to the given member. */
-        Object answer(String meant) throws InterruptedException {
-            var group = GroupDirectories.groupId(TestManagers.CLUSTER, 0);
-            stream.onNext(AppendEntriesRequestProto.newBuilder()
-                    .setServerRequest(RaftRpcRequestProto.newBuilder()
-                            .setRequestorId(id("n8"))
-                            .setReplyId(id(meant))
-                            .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString())))
-                    .build());
-            return heard.poll(20, TimeUnit.SECONDS);
-        }
-
-        private static ByteString id(String node) {
-            return ByteString.copyFromUtf8(TestManagers.member(node).text());
-        }
-
-        @Override
-        public void onNext(AppendEntriesReplyProto reply) {
-            heard.add(reply);
-        }
-
-        @Override
-        public void onError(Throwable cause) {
-            heard.add(Status.fromThrowable(cause).getCode());
-        }
-
-        @Override
-        public void onCompleted() {
-            heard.add("completed");
-        }
+    /** The answer to a request of a long-gone leader: a member that receives it says that it is outdated. */
+    private static Object answer(Appends appends) throws InterruptedException {
+        return appends.send(RaftCaller.request("n1")).answer();
     }
 
     private void propose(ChangeSetBuilder changes) {
@@ -113,16 +57,16 @@ class CallerCheckTest {
     }
 
     private void opensNothingFromNowOn(Appends standing) throws InterruptedException {
-        assertThat(standing.answer()).as("on the stream that stands").isEqualTo(Status.Code.PERMISSION_DENIED);
-        assertThat(new Appends(connection).answer())
+        assertThat(answer(standing)).as("on the stream that stands").isEqualTo(Status.Code.PERMISSION_DENIED);
+        assertThat(answer(caller.appends()))
                 .as("on another stream of the connection")
                 .isEqualTo(Status.Code.PERMISSION_DENIED);
     }
 
     @Test
     void aDemotedManagerIsNotHeardOnTheConnectionThatItHas() throws InterruptedException {
-        var appends = new Appends(connection);
-        assertThat(appends.answer()).isInstanceOf(AppendEntriesReplyProto.class);
+        var appends = caller.appends();
+        assertThat(answer(appends)).isInstanceOf(AppendEntriesReplyProto.class);
 
         propose(new ChangeSetBuilder(TestManagers.AT, "test")
                 .create(Node.newBuilder()
@@ -136,8 +80,8 @@ class CallerCheckTest {
 
     @Test
     void aRemovedManagerIsNotHeardOnTheConnectionThatItHas() throws InterruptedException {
-        var appends = new Appends(connection);
-        assertThat(appends.answer()).isInstanceOf(AppendEntriesReplyProto.class);
+        var appends = caller.appends();
+        assertThat(answer(appends)).isInstanceOf(AppendEntriesReplyProto.class);
 
         propose(new ChangeSetBuilder(TestManagers.AT, "test")
                 .create(Cluster.newBuilder()
@@ -150,12 +94,13 @@ class CallerCheckTest {
 
     @Test
     void aMemberDoesNotAnswerForAnotherThatHadItsAddress() throws InterruptedException {
-        assertThat(new Appends(connection).answer("n2")).isEqualTo(Status.Code.FAILED_PRECONDITION);
+        assertThat(caller.appends().send(RaftCaller.request("n2")).answer()).isEqualTo(Status.Code.FAILED_PRECONDITION);
     }
 
     @Test
     void whatRatisOffersAdministratorsIsForNobodyOutside() {
-        var admin = AdminProtocolServiceGrpc.newBlockingStub(connection).withDeadlineAfter(20, TimeUnit.SECONDS);
+        var admin =
+                AdminProtocolServiceGrpc.newBlockingStub(caller.connection()).withDeadlineAfter(20, TimeUnit.SECONDS);
 
         assertThatThrownBy(() -> admin.groupList(GroupListRequestProto.getDefaultInstance()))
                 .isInstanceOfSatisfying(
