@@ -44,7 +44,7 @@ public final class AnnouncingRpc implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-            var appender = super.newLogAppender(server, leader, follower);
+            var appender = new RepeatingAppender(server, leader, follower);
             synchronized (appenders) {
                 appenders.add(appender);
             }

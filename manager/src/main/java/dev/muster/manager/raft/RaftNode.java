@@ -128,23 +128,24 @@ public final class RaftNode implements Proposer, AutoCloseable {
             StartFailure.requireListening(config);
             PrivateFiles.createDirectories(storage);
             boolean exists = LogOnDisk.prepare(config, seed.isPresent());
+            var machine = new ClusterStateMachine(
+                    states,
+                    keys,
+                    watch,
+                    snapshots,
+                    new KeptMembers(GroupDirectories.group(config.directory(), config.clusterId(), config.epoch())),
+                    new SnapshotTaker(snapshots, keys.sealer(), config.snapshotEntries(), disk, meters),
+                    config.timings().patience(),
+                    meters,
+                    cause -> failed.accept(disk.explain(cause)));
             server = RaftServer.newBuilder()
                     .setServerId(RaftPeerId.valueOf(config.member().text()))
                     .setGroup(group)
                     .setOption(exists ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
                     .setProperties(RaftSettings.properties(config, storage.toFile()))
-                    .setParameters(RaftSettings.parameters(config.tls(), config.member(), new FormerManagers(states)))
-                    .setStateMachine(new ClusterStateMachine(
-                            states,
-                            keys,
-                            watch,
-                            snapshots,
-                            new KeptMembers(
-                                    GroupDirectories.group(config.directory(), config.clusterId(), config.epoch())),
-                            new SnapshotTaker(snapshots, keys.sealer(), config.snapshotEntries(), disk, meters),
-                            config.timings().patience(),
-                            meters,
-                            cause -> failed.accept(disk.explain(cause))))
+                    .setParameters(
+                            RaftSettings.parameters(config.tls(), config.member(), machine, new FormerManagers(states)))
+                    .setStateMachine(machine)
                     .build();
             return new RaftNode(config, server, group.getGroupId(), states, keys, watch, disk, meters, exists, random);
         } catch (IOException | RuntimeException e) {

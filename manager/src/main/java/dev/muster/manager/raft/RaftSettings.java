@@ -11,6 +11,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -40,6 +41,9 @@ final class RaftSettings {
     private static final SizeInBytes PENDING = SizeInBytes.valueOf("64MB");
 
     private static final int PENDING_ENTRIES = 256;
+
+    /** This many messages of a megabyte may be on their way to a slow follower, in the leader's memory. */
+    private static final int MESSAGES_ON_THE_WAY = 8;
 
     /**
      * How long a leader sleeps after each failure to reach a follower, and how often. Ratis' default pauses grow to
@@ -80,12 +84,13 @@ final class RaftSettings {
      * @param barred nodes that are no longer managers, whatever their certificate says: checked at each handshake, and
      *     for each message after it
      */
-    static Parameters parameters(TlsContexts tls, MemberId self, Barred barred) {
+    static Parameters parameters(TlsContexts tls, MemberId self, BaseStateMachine machine, Barred barred) {
         var parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(barred), true));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, _) -> builder.intercept(new CallerCheck(barred, self))
+                (builder, _) -> builder.intercept(new StoredOnly(machine))
+                        .intercept(new CallerCheck(barred, self))
                         // A peer that has no manager's certificate gets no further than the handshake, which must not
                         // take long.
                         .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS));
@@ -123,6 +128,11 @@ final class RaftSettings {
     private static void log(RaftProperties properties) {
         var record = SizeInBytes.valueOf(LogParts.PART_BYTES + RECORD_MARGIN);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, record);
+        // What is on its way fits into the follower's queue. A full queue would delay the answers to heartbeats.
+        RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, PENDING_ENTRIES / MESSAGES_ON_THE_WAY);
+        // With this on, a follower drops a request that begins at the same index as one that it is still writing, and
+        // acknowledges all entries of it: also those that the first request did not have.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRIES);
         // Ratis needs room for one record, its length and its checksum. The buffer is outside the heap, and all of it
         // is used.
@@ -187,8 +197,7 @@ final class RaftSettings {
         GrpcConfigKeys.setMessageSizeMax(
                 properties, SizeInBytes.valueOf(LogParts.PART_BYTES + RECORD_MARGIN + 1024 * 1024));
         GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("1MB"));
-        // This many messages of a megabyte may be on their way to a slow follower, in the leader's memory.
-        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 8);
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, MESSAGES_ON_THE_WAY);
     }
 
     private static TimeDuration duration(long millis) {

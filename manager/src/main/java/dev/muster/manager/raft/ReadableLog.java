@@ -23,6 +23,11 @@ public final class ReadableLog {
         return division.getRaftLog().getStartIndex();
     }
 
+    /** The last entry that is on this member's disk. */
+    long storedIndex() {
+        return division.getRaftLog().getFlushIndex();
+    }
+
     /** The last entry that this member knows to be committed. */
     public long committedIndex() {
         return division.getRaftLog().getLastCommittedIndex();

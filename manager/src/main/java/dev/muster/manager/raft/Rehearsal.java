@@ -110,13 +110,14 @@ public final class Rehearsal {
                 new SimpleMeterRegistry());
         var storage = directory.resolve(peer.getId().toString());
         PrivateFiles.createDirectories(storage);
+        var machine = new BaseStateMachine();
         var server = RaftServer.newBuilder()
                 .setServerId(peer.getId())
                 .setGroup(group)
                 .setOption(RaftStorage.StartupOption.FORMAT)
                 .setProperties(RaftSettings.properties(config, storage.toFile()))
-                .setParameters(RaftSettings.parameters(model.tls(), config.member(), Barred.NONE))
-                .setStateMachine(new BaseStateMachine())
+                .setParameters(RaftSettings.parameters(model.tls(), config.member(), machine, Barred.NONE))
+                .setStateMachine(machine)
                 .build();
         server.start();
         return server;

@@ -10,7 +10,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A proxy in front of a member. It can stop reading while all connections stay open, like a suspended host. */
+/**
+ * A proxy in front of a member. It can stop reading while all connections stay open, like a suspended host, and it can
+ * lose the member's answers.
+ */
 final class StallingProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -20,6 +23,8 @@ final class StallingProxy implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private boolean stalled;
+    private volatile boolean dropping;
+    private volatile boolean dropped;
 
     /** @param target a port on the loopback address */
     StallingProxy(int target) throws IOException {
@@ -43,6 +48,22 @@ final class StallingProxy implements AutoCloseable {
 
     void resume() {
         set(false);
+    }
+
+    /** Nothing that the member says gets through, until {@link #cut}. */
+    void dropAnswers() {
+        dropping = true;
+    }
+
+    /** Whether an answer was lost. */
+    boolean dropped() {
+        return dropped;
+    }
+
+    /** Ends the connections. New ones work. */
+    void cut() {
+        open.forEach(StallingProxy::close);
+        dropping = false;
     }
 
     private void set(boolean value) {
@@ -72,14 +93,14 @@ final class StallingProxy implements AutoCloseable {
             var to = new Socket();
             open.add(to);
             to.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
-            Thread.ofVirtual().start(() -> copy(from, to));
-            copy(to, from);
+            Thread.ofVirtual().start(() -> copy(from, to, false));
+            copy(to, from, true);
         } catch (IOException e) {
             close(from);
         }
     }
 
-    private void copy(Socket from, Socket to) {
+    private void copy(Socket from, Socket to, boolean answers) {
         var buffer = new byte[BUFFER_BYTES];
         try {
             while (true) {
@@ -89,7 +110,11 @@ final class StallingProxy implements AutoCloseable {
                     break;
                 }
                 awaitFlow();
-                to.getOutputStream().write(buffer, 0, length);
+                if (answers && dropping) {
+                    dropped = true;
+                } else {
+                    to.getOutputStream().write(buffer, 0, length);
+                }
             }
         } catch (IOException e) {
             // The other end is gone.
@@ -121,6 +146,6 @@ final class StallingProxy implements AutoCloseable {
     public void close() throws IOException {
         resume();
         listener.close();
-        open.forEach(StallingProxy::close);
+        cut();
     }
 }

@@ -1,0 +1,47 @@
+package dev.muster.manager.raft;
+
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the leader's log to one follower, and repeats the last entry if its acknowledgement is missing. Ratis learns
+ * what a follower has only from the answers to entries, not from heartbeats. After a broken connection it would wait
+ * for the next entry, while {@link ProposalQueue} holds that entry back until the earlier ones are committed. One
+ * thread makes the requests.
+ */
+final class RepeatingAppender extends GrpcLogAppender {
+    private Timestamp entriesSent = Timestamp.currentTime();
+
+    RepeatingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+        super(server, leader, follower);
+    }
+
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+            throws RaftLogIOException {
+        long last = getRaftLog().getNextIndex() - 1;
+        if (waitsInVainFor(last)) {
+            getFollower().setNextIndex(last);
+        }
+        var request = super.newAppendEntriesRequest(callId, heartbeat);
+        if (request != null && request.getEntriesCount() > 0) {
+            entriesSent = Timestamp.currentTime();
+        }
+        return request;
+    }
+
+    /** Whether the entry was sent a heartbeat ago or earlier, and its commit needs an answer that will not come. */
+    private boolean waitsInVainFor(long index) {
+        return getFollower().getNextIndex() > index
+                && getFollower().getMatchIndex() < index
+                && getRaftLog().getLastCommittedIndex() < index
+                && !hasPendingDataRequests()
+                && entriesSent.elapsedTimeMs() >= getServer().properties().minRpcTimeoutMs() / 2;
+    }
+}
