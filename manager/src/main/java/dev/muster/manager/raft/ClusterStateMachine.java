@@ -78,6 +78,10 @@ final class ClusterStateMachine extends BaseStateMachine {
         this.meters = meters;
     }
 
+    SnapshotTaker snapshots() {
+        return snapshots;
+    }
+
     AppliedIndex appliedIndex() {
         return appliedIndex;
     }

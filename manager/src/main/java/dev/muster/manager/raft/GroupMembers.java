@@ -79,6 +79,12 @@ public final class GroupMembers {
      * address of an existing member does not change: Ratis keeps the first one.
      */
     public void add(MemberId member, String address) {
+        try {
+            ((ClusterStateMachine) division.getStateMachine()).snapshots().shortenLog();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RaftException("interrupted while writing a snapshot for the new member", e);
+        }
         change(SetConfigurationRequest.Mode.ADD, List.of(peer(member, address)), List.of());
     }
 

@@ -39,6 +39,9 @@ final class SnapshotTaker {
     /** A state of this size is written in a moment, so that there is no reason to delay its snapshot. */
     private static final long SMALL_BYTES = 16L * 1024 * 1024;
 
+    /** A new member stores this many entries within a second, also on a slow disk. */
+    private static final long FEW_ENTRIES = 100;
+
     private final SnapshotStorage storage;
     private final Sealer sealer;
     private final long standardInterval;
@@ -59,10 +62,7 @@ final class SnapshotTaker {
     /** After a failed snapshot, the index before which it is not retried. */
     private long notBefore = -1;
 
-    /**
-     * The last state that came while a snapshot was written. Ratis asks only after new entries, and a quiet cluster has
-     * none.
-     */
+    /** The last state that came. Ratis asks only after new entries, and a quiet cluster has none. */
     private @Nullable Offer offered;
 
     private record Offer(ClusterState state, TermIndex at) {}
@@ -86,11 +86,8 @@ final class SnapshotTaker {
      * @return the index of a snapshot before which the log may be purged from now on
      */
     synchronized OptionalLong next(ClusterState state, TermIndex at, LongPredicate needed) {
-        if (writing == null) {
-            beginIfDue(state, at);
-        } else {
-            offered = new Offer(state, at);
-        }
+        offered = new Offer(state, at);
+        beginIfDue(Long.MAX_VALUE);
         if (newest > reported && !(newest - reported < MOST_KEPT && disk.ample() && needed.test(newest))) {
             reported = newest;
             return OptionalLong.of(newest);
@@ -98,9 +95,26 @@ final class SnapshotTaker {
         return OptionalLong.empty();
     }
 
-    private void beginIfDue(ClusterState state, TermIndex at) {
+    /**
+     * Returns when at most a few entries follow the newest snapshot, or when no snapshot could be written. A new member
+     * gets that snapshot and then each later entry, with one disk sync for each.
+     */
+    void shortenLog() throws InterruptedException {
+        awaitWritten();
+        beginIfDue(FEW_ENTRIES);
+        awaitWritten();
+    }
+
+    /** @param mostEntries a snapshot is due after this many entries, even if the interval is longer */
+    private synchronized void beginIfDue(long mostEntries) {
+        var offer = offered;
+        if (writing != null || offer == null || offer.at().getIndex() <= newest) {
+            return;
+        }
+        var state = offer.state();
+        var at = offer.at();
         long interval = interval(state);
-        boolean due = at.getIndex() - newest >= interval
+        boolean due = at.getIndex() - newest >= Math.min(interval, mostEntries)
                 || loggedBytes > Math.max(LEAST_LOG_BYTES, writtenBytes)
                 || holdsRemoved(state, at.getIndex(), interval);
         if (at.getIndex() >= notBefore && due) {
@@ -141,22 +155,29 @@ final class SnapshotTaker {
     synchronized void loaded(long index) {
         newest = Math.max(newest, index);
         reported = newest;
+        offered = null;
     }
 
     /** Stops a snapshot that is being written and waits for that: a block takes a moment at most. */
     void cancel() {
-        Thread thread;
         synchronized (this) {
             cancelled = true;
-            thread = writing;
-        }
-        if (thread == null) {
-            return;
+            offered = null;
         }
         try {
-            thread.join();
+            awaitWritten();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void awaitWritten() throws InterruptedException {
+        Thread thread;
+        synchronized (this) {
+            thread = writing;
+        }
+        if (thread != null) {
+            thread.join();
         }
     }
 
@@ -187,10 +208,6 @@ final class SnapshotTaker {
             notBefore = -1;
         }
         newest = Math.max(newest, index);
-        var waiting = offered;
-        offered = null;
-        if (waiting != null && !cancelled) {
-            beginIfDue(waiting.state(), waiting.at());
-        }
+        beginIfDue(Long.MAX_VALUE);
     }
 }

@@ -105,6 +105,24 @@ class RaftGroupTest {
     }
 
     @Test
+    void aNewMemberGetsTheStateInsteadOfALongLog() {
+        try (var seldom = new TestManagers(directory.resolve("seldom"), 10_000)) {
+            var leader = seldom.startLeading("n1");
+            for (int i = 0; i < 150; i++) {
+                assertThat(leader.raft()
+                                .propose(TestManagers.create("c" + i, 10))
+                                .accepted())
+                        .isTrue();
+            }
+
+            var second = seldom.add("n2", leader);
+
+            await("n2 has the state", () -> second.states().current().configs().size() == 150);
+            assertThat(second.raft().log().firstIndex()).isGreaterThan(100);
+        }
+    }
+
+    @Test
     void aWorkersCertificateDoesNotSpeakRaft() throws Exception {
         assertThat(greeting(managers.tls("n9", NodeRole.ROLE_MANAGER)))
                 .as("the server's first byte to a manager")
