@@ -47,7 +47,8 @@ class SshIT {
 
     @AfterAll
     void stopServer() {
-        cluster.type(1, "kill $(cat /tmp/sshd/pid); rm -r /tmp/sshd").ok();
+        // The server removes its pid file at the same time.
+        cluster.type(1, "kill $(cat /tmp/sshd/pid) && rm -rf /tmp/sshd").ok();
     }
 
     private String nodes(String client, String host) {
