@@ -42,6 +42,9 @@ final class SnapshotTaker {
     /** A new member stores this many entries within a second, also on a slow disk. */
     private static final long FEW_ENTRIES = 100;
 
+    /** About this much of a snapshot is written in the time of one sync. */
+    private static final long BYTES_PER_SYNC = 100_000;
+
     private final SnapshotStorage storage;
     private final Sealer sealer;
     private final long standardInterval;
@@ -87,7 +90,7 @@ final class SnapshotTaker {
      */
     synchronized OptionalLong next(ClusterState state, TermIndex at, LongPredicate needed) {
         offered = new Offer(state, at);
-        beginIfDue(Long.MAX_VALUE);
+        beginIfDue(false);
         if (newest > reported && !(newest - reported < MOST_KEPT && disk.ample() && needed.test(newest))) {
             reported = newest;
             return OptionalLong.of(newest);
@@ -96,17 +99,25 @@ final class SnapshotTaker {
     }
 
     /**
-     * Returns when at most a few entries follow the newest snapshot, or when no snapshot could be written. A new member
-     * gets that snapshot and then each later entry, with one disk sync for each.
+     * Writes a snapshot if that takes less time than a new member needs for the entries after the newest one: the
+     * member syncs each entry separately. Returns when it is written, or has failed.
      */
     void shortenLog() throws InterruptedException {
-        awaitWritten();
-        beginIfDue(FEW_ENTRIES);
-        awaitWritten();
+        // The first round may only wait for an older snapshot.
+        for (int round = 0; round < 2 && logIsLong(); round++) {
+            beginIfDue(true);
+            awaitWritten();
+        }
     }
 
-    /** @param mostEntries a snapshot is due after this many entries, even if the interval is longer */
-    private synchronized void beginIfDue(long mostEntries) {
+    private synchronized boolean logIsLong() {
+        return offered != null
+                && offered.at().getIndex() - newest
+                        > FEW_ENTRIES + offered.state().heapBytes() / BYTES_PER_SYNC;
+    }
+
+    /** @param early whether to begin before the interval is over */
+    private synchronized void beginIfDue(boolean early) {
         var offer = offered;
         if (writing != null || offer == null || offer.at().getIndex() <= newest) {
             return;
@@ -114,7 +125,8 @@ final class SnapshotTaker {
         var state = offer.state();
         var at = offer.at();
         long interval = interval(state);
-        boolean due = at.getIndex() - newest >= Math.min(interval, mostEntries)
+        boolean due = early
+                || at.getIndex() - newest >= interval
                 || loggedBytes > Math.max(LEAST_LOG_BYTES, writtenBytes)
                 || holdsRemoved(state, at.getIndex(), interval);
         if (at.getIndex() >= notBefore && due) {
@@ -208,6 +220,6 @@ final class SnapshotTaker {
             notBefore = -1;
         }
         newest = Math.max(newest, index);
-        beginIfDue(Long.MAX_VALUE);
+        beginIfDue(false);
     }
 }
