@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(180)
 class RaftGroupTest {
@@ -104,13 +106,14 @@ class RaftGroupTest {
         assertThat(second.failures()).isEmpty();
     }
 
-    @Test
-    void aNewMemberGetsTheStateInsteadOfALongLog() {
+    @ParameterizedTest
+    @CsvSource({"10, true", "100000, false"})
+    void aNewMemberGetsAFreshSnapshotIfTheLogIsLongForTheSizeOfTheState(int configBytes, boolean fresh) {
         try (var seldom = new TestManagers(directory.resolve("seldom"), 10_000)) {
             var leader = seldom.startLeading("n1");
             for (int i = 0; i < 150; i++) {
                 assertThat(leader.raft()
-                                .propose(TestManagers.create("c" + i, 10))
+                                .propose(TestManagers.create("c" + i, configBytes))
                                 .accepted())
                         .isTrue();
             }
@@ -118,7 +121,9 @@ class RaftGroupTest {
             var second = seldom.add("n2", leader);
 
             await("n2 has the state", () -> second.states().current().configs().size() == 150);
-            assertThat(second.raft().log().firstIndex()).isGreaterThan(100);
+            assertThat(second.raft().log().firstIndex() > 100)
+                    .as("its log lacks the early entries")
+                    .isEqualTo(fresh);
         }
     }
 
