@@ -13,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,12 +102,17 @@ class AcknowledgementsTest {
             leader.appends().send(entries(1, LAST));
             await("n2 writes", () -> log.storedIndex() >= 0);
 
-            // The first request may still be on its way into the log's queue. Then the member refuses the second.
             var answer = again.send(entries(1, LAST)).answer();
+            // The member ends the stream while it still puts the first request into its queue. A leader then retries.
+            while (answer instanceof Status.Code) {
+                answer = leader.appends().send(entries(1, LAST)).answer();
+            }
 
             long stored = log.storedIndex();
-            assertThat(answer instanceof AppendEntriesReplyProto reply ? reply.getMatchIndex() : -1)
-                    .isLessThanOrEqualTo(stored);
+            assertThat(answer).isInstanceOfSatisfying(AppendEntriesReplyProto.class, reply -> {
+                assertThat(reply.getResult()).isEqualTo(AppendResult.SUCCESS);
+                assertThat(reply.getMatchIndex()).isBetween(0L, stored);
+            });
         }
     }
 
