@@ -80,7 +80,7 @@ public final class GroupMembers {
      */
     public void add(MemberId member, String address) {
         try {
-            ((ClusterStateMachine) division.getStateMachine()).snapshots().shortenLog();
+            ((ClusterStateMachine) division.getStateMachine()).snapshots().writeForNewMember();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RaftException("interrupted while writing a snapshot for the new member", e);

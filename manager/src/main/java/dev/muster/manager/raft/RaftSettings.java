@@ -89,7 +89,7 @@ final class RaftSettings {
         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(barred), true));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, _) -> builder.intercept(new StoredOnly(machine))
+                (builder, _) -> builder.intercept(new AcknowledgementLimit(machine))
                         .intercept(new CallerCheck(barred, self))
                         // A peer that has no manager's certificate gets no further than the handshake, which must not
                         // take long.

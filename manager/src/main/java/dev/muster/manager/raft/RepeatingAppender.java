@@ -26,7 +26,7 @@ final class RepeatingAppender extends GrpcLogAppender {
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
         long last = getRaftLog().getNextIndex() - 1;
-        if (waitsInVainFor(last)) {
+        if (acknowledgementIsMissing(last)) {
             getFollower().setNextIndex(last);
         }
         var request = super.newAppendEntriesRequest(callId, heartbeat);
@@ -37,7 +37,7 @@ final class RepeatingAppender extends GrpcLogAppender {
     }
 
     /** Whether the entry was sent a heartbeat ago or earlier, and its commit needs an answer that will not come. */
-    private boolean waitsInVainFor(long index) {
+    private boolean acknowledgementIsMissing(long index) {
         return getFollower().getNextIndex() > index
                 && getFollower().getMatchIndex() < index
                 && getRaftLog().getLastCommittedIndex() < index

@@ -102,7 +102,7 @@ final class SnapshotTaker {
      * Writes a snapshot if that takes less time than a new member needs for the entries after the newest one: the
      * member syncs each entry separately. Returns when it is written, or has failed.
      */
-    void shortenLog() throws InterruptedException {
+    void writeForNewMember() throws InterruptedException {
         // The first round may only wait for an older snapshot.
         for (int round = 0; round < 2 && logIsLong(); round++) {
             beginIfDue(true);

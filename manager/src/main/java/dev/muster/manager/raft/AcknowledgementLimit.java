@@ -17,7 +17,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  *
  * @param member the state machine of the member that answers
  */
-record StoredOnly(BaseStateMachine member) implements ServerInterceptor {
+record AcknowledgementLimit(BaseStateMachine member) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
