@@ -72,7 +72,7 @@ class LyingStoresTest {
             case LOSES_A_CREATE -> "acknowledged, but not there in the end at manager 1: ";
             case FORGETS_AN_UPDATE, READS_STALE, IGNORES_VERSIONS, RESURRECTS ->
                 "no order explains the history of t-fight-";
-            // It hits both kinds of configs, and either kind may fill the report.
+            // This lie affects both kinds of configs. The report is limited, so it may show only one kind.
             case FAILS_AND_DOES_IT -> "no order explains the history of t-";
             case APPLIES_TWICE -> "t-fight-";
             case ONE_MANAGER_LACKS_ONE -> "managers 1 and 2 show different states in the end: only the first 1[t-once-";

@@ -14,7 +14,7 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /**
  * Ratis' gRPC transport, extended to announce commits to followers when a caller waits for them. Ratis itself announces
- * a commit with the next entry, or half an election timeout later. Public with a constructor, because Ratis
+ * a commit with the next entry, or half an election timeout later. It sends the log with {@link RepeatingAppender}. Public with a constructor, because Ratis
  * instantiates it by class name.
  */
 public final class AnnouncingRpc implements RpcType {

@@ -36,7 +36,7 @@ final class RepeatingAppender extends GrpcLogAppender {
         return request;
     }
 
-    /** Whether the entry was sent a heartbeat ago or earlier, and its commit needs an answer that will not come. */
+    /** Whether the entry is still uncommitted one heartbeat after it was sent, and no answer is on its way. */
     private boolean acknowledgementIsMissing(long index) {
         return getFollower().getNextIndex() > index
                 && getFollower().getMatchIndex() < index

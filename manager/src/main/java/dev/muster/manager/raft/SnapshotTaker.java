@@ -42,7 +42,7 @@ final class SnapshotTaker {
     /** A new member stores this many entries within a second, also on a slow disk. */
     private static final long FEW_ENTRIES = 100;
 
-    /** About this much of a snapshot is written in the time of one sync. */
+    /** An estimate of how much of a snapshot is written in the time of one sync. */
     private static final long BYTES_PER_SYNC = 100_000;
 
     private final SnapshotStorage storage;
@@ -99,11 +99,11 @@ final class SnapshotTaker {
     }
 
     /**
-     * Writes a snapshot if that takes less time than a new member needs for the entries after the newest one: the
-     * member syncs each entry separately. Returns when it is written, or has failed.
+     * Writes a snapshot if many entries follow the newest one, because a new member would sync each of them separately.
+     * Returns when the snapshot is written or has failed.
      */
     void writeForNewMember() throws InterruptedException {
-        // The first round may only wait for an older snapshot.
+        // If an older snapshot is being written, the first round just waits for it.
         for (int round = 0; round < 2 && logIsLong(); round++) {
             beginIfDue(true);
             awaitWritten();
