@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.muster.api.ReplicatedJobMode;
+import dev.muster.api.ReplicatedMode;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
@@ -224,6 +226,22 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("java.lang.foreign..")
+                .check(classes);
+    }
+
+    /** The generated getters answer 0 for a count that was left out. */
+    @Test
+    void onlyOneClassReadsTheCountsOfASpec() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("dev.muster.api")
+                .should()
+                .callMethod(ReplicatedMode.class, "getReplicas")
+                .orShould()
+                .callMethod(ReplicatedJobMode.class, "getMaxConcurrent")
+                .orShould()
+                .callMethod(ReplicatedJobMode.class, "getTotalCompletions")
+                .because("Replicas knows their defaults")
                 .check(classes);
     }
 }

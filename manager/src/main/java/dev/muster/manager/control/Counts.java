@@ -1,5 +1,6 @@
 package dev.muster.manager.control;
 
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.TaskState;
@@ -35,13 +36,8 @@ public final class Counts {
             }
         }
         var desired = switch (spec.getModeCase()) {
-            case REPLICATED ->
-                spec.getReplicated().hasReplicas() ? spec.getReplicated().getReplicas() : 1;
-            case REPLICATED_JOB ->
-                spec.getReplicatedJob().hasMaxConcurrent()
-                        ? spec.getReplicatedJob().getMaxConcurrent()
-                        : 1;
-            case MODE_NOT_SET -> 1L;
+            case REPLICATED, MODE_NOT_SET -> Replicas.of(spec);
+            case REPLICATED_JOB -> Replicas.maxConcurrent(spec.getReplicatedJob());
             case GLOBAL, GLOBAL_JOB -> (long) wanted;
         };
         return ServiceCounts.newBuilder()

@@ -10,6 +10,7 @@ import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.api.Replicas;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
@@ -139,15 +140,15 @@ final class ServiceSpecCheck {
     private static void mode(ServiceSpec spec) {
         switch (spec.getModeCase()) {
             case REPLICATED -> {
-                if (spec.getReplicated().getReplicas() < 0) {
+                if (Replicas.of(spec) < 0) {
                     throw ControlFailure.invalid("Number of replicas must be non-negative");
                 }
             }
             case REPLICATED_JOB -> {
-                if (spec.getReplicatedJob().getMaxConcurrent() < 0) {
+                if (Replicas.maxConcurrent(spec.getReplicatedJob()) < 0) {
                     throw ControlFailure.invalid("Maximum concurrent jobs must not be negative");
                 }
-                if (spec.getReplicatedJob().getTotalCompletions() < 0) {
+                if (Replicas.totalCompletions(spec.getReplicatedJob()) < 0) {
                     throw ControlFailure.invalid("Total completed jobs must not be negative");
                 }
                 job(spec);

@@ -1,6 +1,7 @@
 package dev.muster.manager.control;
 
 import dev.muster.api.Node;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.state.ClusterState;
@@ -31,9 +32,11 @@ final class TaskRoom {
      * @param stored the current service; empty if it is new
      */
     static void require(ClusterState state, Collection<Service> services, ServiceSpec spec, Optional<Service> stored) {
-        long wanted = tasks(spec);
+        long wanted = Replicas.slots(spec);
         if (wanted <= 1
-                || wanted <= stored.map(service -> tasks(service.getSpec())).orElse(0L)) {
+                || wanted
+                        <= stored.map(service -> Replicas.slots(service.getSpec()))
+                                .orElse(0L)) {
             return;
         }
         var smallest = state.nodes().values().stream()
@@ -44,7 +47,7 @@ final class TaskRoom {
         long others = services.stream()
                 .filter(service -> !service.getPendingDelete()
                         && !service.getId().equals(stored.map(Service::getId).orElse("")))
-                .mapToLong(service -> Math.min(most, tasks(service.getSpec())))
+                .mapToLong(service -> Math.min(most, Replicas.slots(service.getSpec())))
                 .sum();
         long free = Math.max(0, most - others);
         if (wanted > free) {
@@ -58,19 +61,5 @@ final class TaskRoom {
     private static long heapBytes(Node manager) {
         long said = manager.getDescription().getHeapBytes();
         return said == 0 ? LEAST_HEAP_BYTES : said;
-    }
-
-    /** Global services have one task per node, which is never too many. */
-    private static long tasks(ServiceSpec spec) {
-        return switch (spec.getModeCase()) {
-            case REPLICATED ->
-                spec.getReplicated().hasReplicas() ? spec.getReplicated().getReplicas() : 1;
-            case REPLICATED_JOB -> {
-                var job = spec.getReplicatedJob();
-                long concurrent = job.hasMaxConcurrent() ? job.getMaxConcurrent() : 1;
-                yield job.hasTotalCompletions() ? job.getTotalCompletions() : concurrent;
-            }
-            case GLOBAL, GLOBAL_JOB, MODE_NOT_SET -> 1;
-        };
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.manager.control;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
@@ -56,9 +57,7 @@ final class TaskTurnovers {
     }
 
     private static TaskTurnover.Builder replicated(ClusterState state, Service service, List<Task> living) {
-        long wanted = service.getSpec().getReplicated().hasReplicas()
-                ? service.getSpec().getReplicated().getReplicas()
-                : 1;
+        long wanted = Replicas.of(service.getSpec());
         long surplus = Math.max(0, living.size() - wanted);
         var outdated = living.stream()
                 .filter(task -> isOutdated(state, service, task))
@@ -101,9 +100,9 @@ final class TaskTurnovers {
     /** A changed job starts again from the beginning. */
     private static TaskTurnover.Builder job(ClusterState state, Service service, List<Task> living) {
         var job = service.getSpec().getReplicatedJob();
-        long concurrent = job.hasMaxConcurrent() ? job.getMaxConcurrent() : 1;
+
         long started = service.getSpec().hasReplicatedJob()
-                ? Math.min(concurrent, job.hasTotalCompletions() ? job.getTotalCompletions() : concurrent)
+                ? Math.min(Replicas.maxConcurrent(job), Replicas.totalCompletions(job))
                 : state.nodes().values().stream()
                         .filter(NodeStanding::takesTasks)
                         .filter(fitting(service.getSpec()))

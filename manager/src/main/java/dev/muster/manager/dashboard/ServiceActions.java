@@ -5,6 +5,7 @@ import dev.muster.api.GetServiceRequest;
 import dev.muster.api.Kind;
 import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
@@ -80,14 +81,14 @@ final class ServiceActions {
     private Done scale(Form form) {
         Service before = service(form);
         long replicas = form.number("replicas");
-        if (!before.getSpec().hasReplicated()) {
+        if (!Replicas.isReplicated(before.getSpec())) {
             throw new HttpFailure(
                     409, name(before) + " has no number of replicas: its mode says how many tasks it has");
         }
         ServiceSpec.Builder spec = before.getSpec().toBuilder();
         spec.getReplicatedBuilder().setReplicas(replicas);
         Service after = update(form, spec.build());
-        long former = before.getSpec().getReplicated().getReplicas();
+        long former = Replicas.of(before.getSpec());
         return new Done(
                 name(after) + " is to have " + replicas + (replicas == 1 ? " task." : " tasks."),
                 "Back to " + former,

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.http.HttpFailure;
 import dev.muster.stack.grammar.ByteSize;
@@ -67,7 +68,7 @@ record ServiceChange(
         if (!image.equals(container.getImage().replaceFirst("@.*", ""))) {
             container.setImage(image);
         }
-        if (!replicas.isEmpty() && before.hasReplicated()) {
+        if (!replicas.isEmpty() && Replicas.isReplicated(before)) {
             spec.getReplicatedBuilder().setReplicas(number("replicas", replicas, Long::parseUnsignedLong));
         }
         var limits = before.getTask().getResources().getLimits();

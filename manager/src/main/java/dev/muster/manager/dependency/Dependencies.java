@@ -1,6 +1,7 @@
 package dev.muster.manager.dependency;
 
 import dev.muster.api.Dependency;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -70,7 +71,7 @@ public final class Dependencies {
                     : Optional.of(name + ", and there is no service of that name");
         }
         var other = found.get();
-        if (wanted(other) == 0) {
+        if (Replicas.slots(other.getSpec()) == 0) {
             // The dependency is not meant to run, so it is not waited for.
             return Optional.empty();
         }
@@ -97,21 +98,6 @@ public final class Dependencies {
                         : Optional.of(name + " to be healthy");
             case COMPLETED -> incomplete(other, tasks.toList());
             case UNRECOGNIZED -> Optional.of(name + " in a way that this manager does not know yet: update it");
-        };
-    }
-
-    /** How many tasks the service should have; for a global service, as many as it has. */
-    private static long wanted(Service service) {
-        var spec = service.getSpec();
-        return switch (spec.getModeCase()) {
-            case REPLICATED ->
-                spec.getReplicated().hasReplicas() ? spec.getReplicated().getReplicas() : 1;
-            case REPLICATED_JOB -> {
-                var job = spec.getReplicatedJob();
-                long concurrent = job.hasMaxConcurrent() ? job.getMaxConcurrent() : 1;
-                yield job.hasTotalCompletions() ? job.getTotalCompletions() : concurrent;
-            }
-            case GLOBAL, GLOBAL_JOB, MODE_NOT_SET -> 1;
         };
     }
 
@@ -153,7 +139,7 @@ public final class Dependencies {
                 .map(task -> place(task, perNode))
                 .collect(Collectors.toCollection(HashSet::new));
         open.removeAll(completed);
-        if (completed.size() >= wanted(other) && open.isEmpty()) {
+        if (completed.size() >= Replicas.slots(other.getSpec()) && open.isEmpty()) {
             return Optional.empty();
         }
         var name = other.getSpec().getAnnotations().getName();

@@ -2,6 +2,7 @@ package dev.muster.manager.difference;
 
 import com.google.protobuf.Message;
 import dev.muster.api.FieldChange;
+import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.difference.SpecFields.Value;
 import java.util.ArrayList;
@@ -77,9 +78,8 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
         if (!spec.hasRollback()) {
             complete.getRollbackBuilder().setParallelism(1);
         }
-        if (spec.getModeCase() == ServiceSpec.ModeCase.MODE_NOT_SET
-                || (spec.hasReplicated() && !spec.getReplicated().hasReplicas())) {
-            complete.getReplicatedBuilder().setReplicas(1);
+        if (Replicas.isReplicated(spec)) {
+            complete.getReplicatedBuilder().setReplicas(Replicas.of(spec));
         }
         complete.getEndpointBuilder();
         complete.getTaskBuilder().getRestartBuilder();

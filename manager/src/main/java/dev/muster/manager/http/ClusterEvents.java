@@ -7,9 +7,9 @@ import dev.muster.api.Kind;
 import dev.muster.api.Meta;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.Replicas;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -209,9 +209,8 @@ final class ClusterEvents {
         var spec = service.getSpec();
         Map<String, String> details = new TreeMap<>();
         details.put("image", spec.getTask().getContainer().getImage());
-        if (spec.hasReplicated() || spec.getModeCase() == ServiceSpec.ModeCase.MODE_NOT_SET) {
-            var mode = spec.getReplicated();
-            details.put("replicas", mode.hasReplicas() ? Long.toString(mode.getReplicas()) : "1");
+        if (Replicas.isReplicated(spec)) {
+            details.put("replicas", Long.toString(Replicas.of(spec)));
         }
         if (service.hasUpdateStatus()) {
             var state = Json.word(service.getUpdateStatus().getState(), "");

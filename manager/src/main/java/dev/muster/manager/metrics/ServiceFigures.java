@@ -1,6 +1,7 @@
 package dev.muster.manager.metrics;
 
 import dev.muster.api.LetterCase;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.ServiceSpec;
@@ -102,8 +103,7 @@ public final class ServiceFigures {
     private static long desired(ServiceSpec spec, ServiceCounts counts) {
         long desired = counts.getDesired();
         if (spec.hasReplicatedJob()) {
-            var job = spec.getReplicatedJob();
-            long total = job.hasTotalCompletions() ? job.getTotalCompletions() : desired;
+            long total = Replicas.totalCompletions(spec.getReplicatedJob());
             return Math.min(desired, Math.max(0, total - counts.getCompleted()));
         }
         return spec.hasGlobalJob() ? desired - counts.getCompleted() : desired;

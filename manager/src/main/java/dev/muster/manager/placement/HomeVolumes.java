@@ -1,6 +1,7 @@
 package dev.muster.manager.placement;
 
 import dev.muster.api.Mount;
+import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import java.util.stream.Stream;
@@ -40,11 +41,8 @@ public final class HomeVolumes {
      */
     public static boolean waitFor(ServiceSpec spec) {
         return switch (spec.getModeCase()) {
-            case REPLICATED, MODE_NOT_SET ->
-                !spec.getReplicated().hasReplicas() || spec.getReplicated().getReplicas() <= 1;
-            case REPLICATED_JOB ->
-                !spec.getReplicatedJob().hasMaxConcurrent()
-                        || spec.getReplicatedJob().getMaxConcurrent() <= 1;
+            case REPLICATED, MODE_NOT_SET -> Replicas.of(spec) <= 1;
+            case REPLICATED_JOB -> Replicas.maxConcurrent(spec.getReplicatedJob()) <= 1;
             case GLOBAL, GLOBAL_JOB -> false;
         };
     }

@@ -6,6 +6,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
@@ -191,8 +192,8 @@ public final class StateBounds {
     }
 
     private static boolean wantsFewer(ServiceSpec before, ServiceSpec after) {
-        return after.hasReplicated()
-                && after.getReplicated().getReplicas() < before.getReplicated().getReplicas()
+        return Replicas.isReplicated(after)
+                && Replicas.of(after) < Replicas.of(before)
                 && after.getSerializedSize() <= before.getSerializedSize();
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Durations;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -128,9 +129,7 @@ final class Convergence {
     }
 
     private boolean replicated(Snapshot now, List<View.Line> lines) {
-        long wanted = now.service().getSpec().getReplicated().hasReplicas()
-                ? now.service().getSpec().getReplicated().getReplicas()
-                : 1;
+        long wanted = Replicas.of(now.service().getSpec());
         Map<Long, Task> slots = new TreeMap<>();
         for (Task task : now.tasks()) {
             if (isOnActiveNode(task, now)) {
@@ -236,8 +235,8 @@ final class Convergence {
         tasks.forEach(task -> places.merge(
                 replicated ? Long.toString(task.getSlot()) : task.getNodeId(), task, Convergence::further));
         var job = now.service().getSpec().getReplicatedJob();
-        long concurrent = job.hasMaxConcurrent() ? job.getMaxConcurrent() : 1;
-        long total = !replicated ? places.size() : job.hasTotalCompletions() ? job.getTotalCompletions() : concurrent;
+        long concurrent = Replicas.maxConcurrent(job);
+        long total = !replicated ? places.size() : Replicas.totalCompletions(job);
         long complete = tasks.stream().filter(Convergence::isComplete).count();
         long active = tasks.stream().filter(TaskStates::active).count();
         long desired = replicated ? Math.min(concurrent, total - complete) : total - complete;

@@ -4,6 +4,7 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.cli.command.Invocation;
@@ -69,8 +70,7 @@ public final class ServiceList {
         var spec = service.getSpec();
         String running = counts.getRunning() + "/" + counts.getDesired();
         if (spec.hasReplicatedJob()) {
-            var job = spec.getReplicatedJob();
-            long total = job.hasTotalCompletions() ? job.getTotalCompletions() : Math.max(1, job.getMaxConcurrent());
+            long total = Replicas.totalCompletions(spec.getReplicatedJob());
             return running + " (" + counts.getCompleted() + "/" + total + " completed)";
         }
         if (spec.hasGlobalJob()) {
@@ -78,7 +78,9 @@ public final class ServiceList {
             return running + " (" + counts.getCompleted() + "/" + total + " completed)";
         }
         long most = spec.getTask().getPlacement().getMaxReplicas();
-        return running + (most > 0 && spec.hasReplicated() ? " (max " + most + " per node)" : "") + paused(service);
+        return running
+                + (most > 0 && Replicas.isReplicated(spec) ? " (max " + most + " per node)" : "")
+                + paused(service);
     }
 
     /** Marks a paused update in the list: it needs a decision, so the user must not overlook it. */

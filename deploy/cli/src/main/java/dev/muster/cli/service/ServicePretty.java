@@ -10,6 +10,7 @@ import dev.muster.api.Network;
 import dev.muster.api.Placement;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
@@ -74,18 +75,12 @@ final class ServicePretty {
             case REPLICATED_JOB -> {
                 out.line("Service Mode", "ReplicatedJob");
                 var job = spec.getReplicatedJob();
-                out.plain(" Max Concurrent:\t" + Math.max(1, job.getMaxConcurrent()));
-                out.plain(" Total Completions:\t"
-                        + (job.hasTotalCompletions()
-                                ? job.getTotalCompletions()
-                                : Math.max(1, job.getMaxConcurrent())));
+                out.plain(" Max Concurrent:\t" + Replicas.maxConcurrent(job));
+                out.plain(" Total Completions:\t" + Replicas.totalCompletions(job));
             }
             case REPLICATED, MODE_NOT_SET -> {
                 out.line("Service Mode", "Replicated");
-                out.plain(" Replicas:\t"
-                        + (spec.getReplicated().hasReplicas()
-                                ? spec.getReplicated().getReplicas()
-                                : 1));
+                out.plain(" Replicas:\t" + Replicas.of(spec));
             }
         }
     }

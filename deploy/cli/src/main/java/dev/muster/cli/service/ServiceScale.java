@@ -1,6 +1,7 @@
 package dev.muster.cli.service;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
@@ -73,7 +74,7 @@ final class ServiceScale {
         }
         Service service = ServiceCommands.named(invocation, name);
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
-        if (spec.hasReplicated()) {
+        if (Replicas.isReplicated(spec)) {
             spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));
         } else if (spec.hasReplicatedJob()) {
             spec.getReplicatedJobBuilder().setTotalCompletions(Long.parseLong(value));

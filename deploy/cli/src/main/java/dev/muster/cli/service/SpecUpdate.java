@@ -5,6 +5,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Limits;
 import dev.muster.api.Placement;
+import dev.muster.api.Replicas;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.Resources;
 import dev.muster.api.ServiceSpec;
@@ -75,7 +76,7 @@ final class SpecUpdate {
     private void mode(ServiceSpec.Builder spec) {
         if (flags.has("replicas")) {
             long replicas = flags.number("replicas");
-            if (spec.hasReplicated()) {
+            if (Replicas.isReplicated(spec)) {
                 spec.getReplicatedBuilder().setReplicas(replicas);
             } else if (spec.hasReplicatedJob()) {
                 spec.getReplicatedJobBuilder().setTotalCompletions(replicas);

@@ -5,6 +5,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.stack.grammar.NanoCpus;
@@ -45,9 +46,7 @@ public record Definition(
                         .map(variable -> variable.replaceFirst("(?s)=.*", ""))
                         .toList(),
                 Images.name(task.getContainer().getImage()),
-                service.getSpec().hasReplicated()
-                        ? service.getSpec().getReplicated().getReplicas()
-                        : -1,
+                Replicas.isReplicated(service.getSpec()) ? Replicas.of(service.getSpec()) : -1,
                 limits.getNanoCpus() > 0 ? NanoCpus.format(limits.getNanoCpus()) : "",
                 limits.getMemoryBytes() > 0 ? binary(limits.getMemoryBytes()) : "");
     }

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -163,9 +164,7 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
                 failures,
                 new Age(failures.last(), moment.now()),
                 ServiceView.fields(service),
-                service.getSpec().hasReplicated()
-                        ? service.getSpec().getReplicated().getReplicas()
-                        : -1);
+                Replicas.isReplicated(service.getSpec()) ? Replicas.of(service.getSpec()) : -1);
     }
 
     static String ports(List<PortConfig> ports) {

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Node;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
@@ -57,8 +58,8 @@ public record Spare(Kind kind, String node, String service) {
         Map<List<String>, Service> constrained = new HashMap<>();
         for (Service service : state.services().values()) {
             var constraints = service.getSpec().getTask().getPlacement().getConstraintsList();
-            boolean moves = service.getSpec().hasReplicated()
-                    && service.getSpec().getReplicated().getReplicas() > 0
+            boolean moves = Replicas.isReplicated(service.getSpec())
+                    && Replicas.of(service.getSpec()) > 0
                     && !service.getPendingDelete();
             if (moves && !constraints.isEmpty() && constrained.size() < MOST_CONSTRAINTS) {
                 constrained.putIfAbsent(List.copyOf(constraints), service);

@@ -10,6 +10,7 @@ import dev.muster.api.Limits;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Placement;
 import dev.muster.api.PortConfig;
+import dev.muster.api.Replicas;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import dev.muster.api.ResourceRequirements;
@@ -93,9 +94,7 @@ public final class ServiceForms {
 
     private static final Form<ReplicatedMode> REPLICATED = Form.of(ReplicatedMode.getDefaultInstance())
             .always("Replicas")
-            .shown(mode -> mode.hasReplicas()
-                    ? mode
-                    : ReplicatedMode.newBuilder().setReplicas(1).build());
+            .shown(mode -> mode.toBuilder().setReplicas(Replicas.of(mode)).build());
 
     private static final Form<ReplicatedJobMode> REPLICATED_JOB = Form.of(ReplicatedJobMode.getDefaultInstance())
             .always("MaxConcurrent")
@@ -133,10 +132,10 @@ public final class ServiceForms {
 
     /** The counts are always written, because clients read them without checking that they exist. */
     private static ReplicatedJobMode counted(ReplicatedJobMode job) {
-        long concurrent = job.hasMaxConcurrent() ? job.getMaxConcurrent() : 1;
+
         return ReplicatedJobMode.newBuilder()
-                .setMaxConcurrent(concurrent)
-                .setTotalCompletions(job.hasTotalCompletions() ? job.getTotalCompletions() : concurrent)
+                .setMaxConcurrent(Replicas.maxConcurrent(job))
+                .setTotalCompletions(Replicas.totalCompletions(job))
                 .build();
     }
 }

@@ -1,7 +1,7 @@
 package dev.muster.manager.orchestrator.job;
 
 import dev.muster.api.ChangeSet;
-import dev.muster.api.ReplicatedJobMode;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.manager.loop.ControlLoop;
@@ -91,7 +91,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
             }
         }
         var mode = service.getSpec().getReplicatedJob();
-        long missing = Math.min(total(mode) - taken.size(), concurrent(mode) - active);
+        long missing = Math.min(Replicas.totalCompletions(mode) - taken.size(), Replicas.maxConcurrent(mode) - active);
         int births = missing <= 0 ? 0 : allowance.births(service, missing);
         var changes = new ChangeSetBuilder(now, name()).require(service);
         for (long number = 0; births > 0; number++) {
@@ -115,13 +115,5 @@ public final class ReplicatedJobReconciler implements ControlLoop {
         return own != null || leaving.isEmpty()
                 ? Optional.ofNullable(own)
                 : Optional.of(leaving.pollLastEntry().getValue());
-    }
-
-    private static long concurrent(ReplicatedJobMode mode) {
-        return mode.hasMaxConcurrent() ? mode.getMaxConcurrent() : 1;
-    }
-
-    private static long total(ReplicatedJobMode mode) {
-        return mode.hasTotalCompletions() ? mode.getTotalCompletions() : concurrent(mode);
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.slot;
 
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.manager.state.ClusterState;
@@ -47,8 +48,7 @@ public enum Mode {
 
     /** How many replicas a replicated service asks for. */
     public static long replicas(Service service) {
-        var replicated = service.getSpec().getReplicated();
-        return replicated.hasReplicas() ? replicated.getReplicas() : 1;
+        return Replicas.of(service.getSpec());
     }
 
     /** The services of this mode that may need work, except those that are being removed. */

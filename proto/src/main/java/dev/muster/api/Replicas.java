@@ -1,0 +1,42 @@
+package dev.muster.api;
+
+/**
+ * The numbers of tasks that a service's spec asks for. A spec may leave out its mode and each count, and is stored as
+ * it was given, so all readers ask here. Pure.
+ */
+public final class Replicas {
+    private Replicas() {}
+
+    /** Whether the service has a number of replicas. A service without a mode has. */
+    public static boolean isReplicated(ServiceSpecOrBuilder spec) {
+        return spec.hasReplicated() || spec.getModeCase() == ServiceSpec.ModeCase.MODE_NOT_SET;
+    }
+
+    /** The desired replicas of a replicated service. */
+    public static long of(ServiceSpec spec) {
+        return of(spec.getReplicated());
+    }
+
+    public static long of(ReplicatedMode mode) {
+        return mode.hasReplicas() ? mode.getReplicas() : 1;
+    }
+
+    /** How many tasks of a job may run at the same time. */
+    public static long maxConcurrent(ReplicatedJobMode job) {
+        return job.hasMaxConcurrent() ? job.getMaxConcurrent() : 1;
+    }
+
+    /** How many tasks of a job must complete. */
+    public static long totalCompletions(ReplicatedJobMode job) {
+        return job.hasTotalCompletions() ? job.getTotalCompletions() : maxConcurrent(job);
+    }
+
+    /** The replicas of a service, or the completions of a job. For the global modes, the one task of each node. */
+    public static long slots(ServiceSpec spec) {
+        return switch (spec.getModeCase()) {
+            case REPLICATED, MODE_NOT_SET -> of(spec);
+            case REPLICATED_JOB -> totalCompletions(spec.getReplicatedJob());
+            case GLOBAL, GLOBAL_JOB -> 1;
+        };
+    }
+}
