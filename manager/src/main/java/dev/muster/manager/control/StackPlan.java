@@ -46,6 +46,7 @@ final class StackPlan {
     private final List<Network> newNetworks = new ArrayList<>();
     private final PayloadVersions versions;
     private final Dependents dependents;
+    private final StackOwnership ownership;
 
     /** The services after the deploy, as decided so far, by id. Their ports must not conflict. */
     private final Map<String, Service> staying;
@@ -74,6 +75,7 @@ final class StackPlan {
         this.random = random;
         this.versions = new PayloadVersions(state, changes);
         this.dependents = new Dependents(state);
+        this.ownership = new StackOwnership(state, stack);
         this.staying = new TreeMap<>(state.services());
         this.differences = new Differences(this::networkName, showsValues);
         this.told = new ServiceActions(state, differences);
@@ -95,6 +97,7 @@ final class StackPlan {
      */
     Decided decide(Collection<ServiceSpec> services, boolean prune) {
         StackCheck.externals(state, stack);
+        notes.addAll(ownership.ownExternals());
         if (prune) {
             pruneServices();
         }
@@ -103,7 +106,10 @@ final class StackPlan {
         stack.getConfigsList().forEach(config -> payload(wanted(config)));
         // A service of the stack holds no port until it is processed, so that two services can swap their ports.
         for (var spec : services) {
-            state.serviceNamed(spec.getAnnotations().getName()).ifPresent(stored -> staying.remove(stored.getId()));
+            state.serviceNamed(spec.getAnnotations().getName()).ifPresent(stored -> {
+                ownership.require(stored);
+                staying.remove(stored.getId());
+            });
         }
         DependencyOrder.of(services).forEach(this::service);
         followers(services);
@@ -138,7 +144,9 @@ final class StackPlan {
         var name = spec.getAnnotations().getName();
         var stored = state.networkNamed(name);
         if (stored.isPresent()) {
-            if (stored.get().getRetired()) {
+            if (!ownership.owns(stored.get().getSpec().getAnnotations())) {
+                notes.add(ownership.share(stored.get()));
+            } else if (stored.get().getRetired()) {
                 changes.update(stored.get().toBuilder().clearRetired().build());
             }
             var different = differences.between(stored.get().getSpec(), spec).stream()
@@ -168,6 +176,11 @@ final class StackPlan {
         var stored = state.idNamed(kind, name)
                 .flatMap(id -> state.object(new ObjectKey(kind, id)))
                 .map(Payload::new);
+        if (stored.isPresent() && !ownership.owns(stored.get().annotations())) {
+            notes.add(ownership.share(stored.get(), wanted));
+            act(StackAction.Action.UNCHANGED, kind, name, stored.get().key().id());
+            return;
+        }
         var current = stored.map(there -> versions.put(there, wanted)).orElseGet(() -> versions.create(wanted));
         var action = stored.map(
                         there -> there.equals(current) ? StackAction.Action.UNCHANGED : StackAction.Action.UPDATE)
