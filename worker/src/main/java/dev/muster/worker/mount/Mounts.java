@@ -21,15 +21,22 @@ public final class Mounts {
     public static final long NO_EXEC = 8;
     public static final long SYNCHRONOUS = 16;
     public static final long REMOUNT = 32;
+    public static final long MANDATORY_LOCKS = 64;
     public static final long DIR_SYNC = 128;
     public static final long NO_SYMFOLLOW = 256;
     public static final long NO_ATIME = 1024;
     public static final long NO_DIRATIME = 2048;
     public static final long BIND = 4096;
     public static final long RECURSIVE = 16384;
+    public static final long UNBINDABLE = 1 << 17;
     public static final long PRIVATE = 1 << 18;
+    public static final long SLAVE = 1 << 19;
+    public static final long SHARED = 1 << 20;
     public static final long REL_ATIME = 1 << 21;
     public static final long STRICT_ATIME = 1 << 24;
+
+    /** The flags that restrict a mount. They have the same values in the result of statfs(2). */
+    public static final long RESTRICTIONS = READ_ONLY | NO_SUID | NO_DEV | NO_EXEC;
 
     /** No such file or directory. */
     public static final int ENOENT = 2;
@@ -45,6 +52,8 @@ public final class Mounts {
 
     /** Larger than struct statfs on every 64-bit Linux; its first field is the type, one word. */
     private static final long STATFS_BYTES = 256;
+
+    private static final long STATFS_FLAGS_OFFSET = 80;
 
     private static final MethodHandle MOUNT = Libc.handle(
             "mount",
@@ -111,6 +120,15 @@ public final class Mounts {
 
     /** Whether the path lies on a tmpfs. */
     public static boolean onTmpfs(Path path) {
+        return statfs(path, 0) == TMPFS_MAGIC;
+    }
+
+    /** The {@link #RESTRICTIONS} of the mount that the path lies on. */
+    public static long restrictions(Path path) {
+        return statfs(path, STATFS_FLAGS_OFFSET) & RESTRICTIONS;
+    }
+
+    private static long statfs(Path path, long offset) {
         try (var arena = Arena.ofConfined()) {
             var state = Libc.state(arena);
             var statfs = arena.allocate(STATFS_BYTES, Long.BYTES);
@@ -118,7 +136,7 @@ public final class Mounts {
             if (result != 0) {
                 throw Libc.failure("could not find the file system of " + path, state);
             }
-            return statfs.get(ValueLayout.JAVA_LONG, 0) == TMPFS_MAGIC;
+            return statfs.get(ValueLayout.JAVA_LONG, offset);
         } catch (Throwable e) {
             throw Libc.unchecked(e);
         }

@@ -84,8 +84,9 @@ public final class LocalVolumes {
             if (!request.options().isEmpty() && !request.options().equals(found.options())) {
                 throw new VolumeFailure(
                         VolumeFailure.Kind.INVALID,
-                        "volume " + request.name() + " exists with other options: it has " + found.options()
-                                + ", but the request has " + request.options()
+                        "volume " + request.name() + " exists with other options: it has "
+                                + MountOptions.withoutPasswords(found.options())
+                                + ", but the request has " + MountOptions.withoutPasswords(request.options())
                                 + ". Remove it, or choose another name");
             }
             return found;

@@ -58,10 +58,7 @@ final class VolumeMounts {
             var kernelOptions =
                     options.kernelOptions(host -> InetAddress.getByName(host).getHostAddress());
             Mounts.mount(options.device(), volume.mountpoint(), options.type(), options.flags(), kernelOptions);
-            if (options.bind() && options.readOnly()) {
-                // A bind takes its flags from the source; only a second call can restrict it.
-                Mounts.mount("none", volume.mountpoint(), "none", options.flags() | Mounts.REMOUNT, "");
-            }
+            adjust(volume.mountpoint(), options);
         } catch (UnknownHostException e) {
             throw new VolumeFailure(
                     VolumeFailure.Kind.IO,
@@ -75,13 +72,35 @@ final class VolumeMounts {
         }
     }
 
+    /** Applies the options that need calls of their own. A mount that lacks them does not stay. */
+    private static void adjust(Path mountpoint, MountOptions options) {
+        try {
+            if (options.remount()) {
+                long flags = options.flags() | Mounts.restrictions(mountpoint);
+                Mounts.mount("none", mountpoint, "none", flags | Mounts.REMOUNT, "");
+            }
+            if (options.propagation() != 0) {
+                Mounts.mount("none", mountpoint, "none", options.propagation(), "");
+            }
+        } catch (MountFailure e) {
+            detach(mountpoint, options);
+            throw e;
+        }
+    }
+
     /** Unmounts anything that this class has mounted for the volume. */
     void unmount(Volume volume) {
-        if (MountOptions.of(volume.options()).isPresent()) {
-            // There may be several mounts if a server finally answered several attempts.
-            while (Mounts.unmount(volume.mountpoint())) {
-                Thread.onSpinWait();
-            }
+        MountOptions.of(volume.options()).ifPresent(options -> detach(volume.mountpoint(), options));
+    }
+
+    private static void detach(Path mountpoint, MountOptions options) {
+        if (options.bind() && MountTable.isMountPoint(mountpoint)) {
+            // Unmounting a shared bind would also unmount what is mounted below its source.
+            Mounts.mount("none", mountpoint, "none", Mounts.PRIVATE | Mounts.RECURSIVE, "");
+        }
+        // There may be several mounts if a server finally answered several attempts.
+        while (Mounts.unmount(mountpoint)) {
+            Thread.onSpinWait();
         }
     }
 }

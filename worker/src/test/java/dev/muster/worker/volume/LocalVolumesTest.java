@@ -257,4 +257,31 @@ class LocalVolumesTest {
         assertThatThrownBy(() -> volumes.remove("db", false)).hasMessage("get db: no such volume");
         volumes.remove("db", true);
     }
+
+    @Test
+    void aBindGetsItsRestrictionsAndItsPropagationAndLeavesItsSourceMounted() throws Exception {
+        var source = Files.createDirectory(temporary.resolve("source"));
+        Mounts.mount("tmpfs", source, "tmpfs", Mounts.NO_SUID, "");
+        try {
+            Mounts.mount("none", source, "none", Mounts.SHARED, "");
+            var shared = volumes.use(
+                    "task1",
+                    named("shared", Map.of("type", "none", "device", source.toString(), "o", "bind,rshared,noexec")),
+                    VolumeFiller.none());
+            var apart = volumes.use(
+                    "task1",
+                    named("apart", Map.of("type", "none", "device", source.toString(), "o", "bind,rprivate")),
+                    VolumeFiller.none());
+            Mounts.mount("tmpfs", Files.createDirectory(source.resolve("later")), "tmpfs", 0, "");
+
+            assertThat(Mounts.restrictions(shared.mountpoint())).isEqualTo(Mounts.NO_SUID | Mounts.NO_EXEC);
+            assertThat(MountTable.points())
+                    .contains(shared.mountpoint().resolve("later"))
+                    .doesNotContain(apart.mountpoint().resolve("later"));
+            volumes.release("task1", true);
+            assertThat(MountTable.points()).contains(source.resolve("later")).doesNotContain(shared.mountpoint());
+        } finally {
+            Mounts.unmount(source);
+        }
+    }
 }
