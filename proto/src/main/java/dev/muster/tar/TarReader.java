@@ -105,7 +105,7 @@ public final class TarReader {
             if (length <= blank - at + 1 || at + length > text.length) {
                 throw new IOException("the archive has a damaged pax header");
             }
-            var record = new String(text, blank + 1, at + length - blank - 2, StandardCharsets.UTF_8);
+            var record = FileNames.text(text, blank + 1, at + length - blank - 2);
             int equals = record.indexOf('=');
             if (equals > 0 && KEYS.contains(record.substring(0, equals))) {
                 records.put(record.substring(0, equals), record.substring(equals + 1));
@@ -174,7 +174,7 @@ public final class TarReader {
         while (end < at + length && block[end] != 0) {
             end++;
         }
-        return new String(block, at, end - at, StandardCharsets.UTF_8);
+        return FileNames.text(block, at, end - at);
     }
 
     /** Reads octal digits or, if the first bit is set, a binary number, which GNU tar uses for large values. */

@@ -4,7 +4,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 
 /** Writes an archive. Not thread-safe. */
 public final class TarWriter {
@@ -47,7 +46,7 @@ public final class TarWriter {
             more.append(record("gid", Long.toString(entry.gid())));
         }
         if (!more.isEmpty()) {
-            var text = more.toString().getBytes(StandardCharsets.UTF_8);
+            var text = FileNames.bytes(more.toString());
             out.write(head(entry.named("pax"), "", 'x', text.length));
             out.write(text);
             pad(text.length);
@@ -63,7 +62,7 @@ public final class TarWriter {
 
     /** {@code LENGTH KEY=VALUE}: the length counts its own digits. */
     private static String record(String key, String value) {
-        int rest = (" " + key + "=" + value + "\n").getBytes(StandardCharsets.UTF_8).length;
+        int rest = FileNames.bytes(" " + key + "=" + value + "\n").length;
         int length = rest + 1;
         while (rest + Integer.toString(length).length() != length) {
             length++;
@@ -94,7 +93,7 @@ public final class TarWriter {
     }
 
     private static void text(byte[] block, int at, int length, String text) {
-        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        var bytes = FileNames.bytes(text);
         System.arraycopy(bytes, 0, block, at, Math.min(length, bytes.length));
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.worker.files;
 
+import dev.muster.tar.FileNames;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.runtime.ContainerDisk;
 import java.io.IOException;
@@ -58,8 +59,8 @@ public final class ImageDifference {
         boolean hidden = false;
         try (var names = Files.newDirectoryStream(directory.path())) {
             for (var each : names) {
-                var name = String.valueOf(each.getFileName());
-                var path = inside.resolve(name);
+                var name = FileNames.text(each.getFileName());
+                var path = inside.resolve(each.getFileName());
                 if (mounted.contains(path)) {
                     hidden = true;
                 } else {
@@ -71,7 +72,7 @@ public final class ImageDifference {
     }
 
     private boolean add(HeldPath directory, String name, Path path) throws IOException {
-        var status = FileStatus.of(directory.path().resolve(name));
+        var status = FileStatus.of(directory.path().resolve(path.getFileName()));
         if (status.isEmpty()) {
             return false;
         }
@@ -98,10 +99,10 @@ public final class ImageDifference {
     /** The uppermost layer that has an entry with that name decides. */
     private boolean inImage(Path path) throws IOException {
         for (var layer : disk.image()) {
-            var parent = HeldPath.inRoot(layer, String.valueOf(path.getParent()));
+            var parent = HeldPath.inRoot(layer, FileNames.text(path.getParent()));
             if (parent.isPresent()) {
                 try (var held = parent.get()) {
-                    var status = FileStatus.of(held.path().resolve(String.valueOf(path.getFileName())));
+                    var status = FileStatus.of(held.path().resolve(path.getFileName()));
                     if (status.isPresent()) {
                         return !status.get().isWhiteout();
                     }

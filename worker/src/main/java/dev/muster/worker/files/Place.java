@@ -1,5 +1,6 @@
 package dev.muster.worker.files;
 
+import dev.muster.tar.FileNames;
 import dev.muster.worker.mount.HeldPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ public record Place(HeldPath directory, String name) implements AutoCloseable {
 
     /** A path that is valid in this process and its children. Do not follow it: the file may be a link by now. */
     Path path() {
-        return directory.path().resolve(name);
+        return directory.path().resolve(FileNames.path(name));
     }
 
     public Optional<FileStatus> status() throws IOException {
@@ -59,10 +60,10 @@ public record Place(HeldPath directory, String name) implements AutoCloseable {
 
     /** The final target of a link, from the container's root; empty if the file is not a link. */
     public static String target(Path root, String path) throws IOException {
-        var now = Path.of("/", path).normalize();
+        var now = FileNames.path("/" + path).normalize();
         var target = "";
         for (int i = 0; i < MOST_LINKS; i++) {
-            try (var place = find(root, now.toString()).orElse(null)) {
+            try (var place = find(root, FileNames.text(now)).orElse(null)) {
                 if (place == null || !Files.isSymbolicLink(place.path())) {
                     return target;
                 }

@@ -1,5 +1,6 @@
 package dev.muster.worker.files;
 
+import dev.muster.tar.FileNames;
 import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarWriter;
 import dev.muster.worker.mount.HeldPath;
@@ -51,14 +52,14 @@ public final class TreeReader {
     private void below(HeldPath directory, String entry, Path inside) throws IOException {
         try (var names = Files.newDirectoryStream(directory.path())) {
             for (var each : names) {
-                var name = String.valueOf(each.getFileName());
-                add(directory, name, entry.isEmpty() ? name : entry + "/" + name, inside.resolve(name));
+                var name = FileNames.text(each.getFileName());
+                add(directory, name, entry.isEmpty() ? name : entry + "/" + name, inside.resolve(each.getFileName()));
             }
         }
     }
 
     private void add(HeldPath directory, String name, String entry, Path inside) throws IOException {
-        var path = directory.path().resolve(name);
+        var path = directory.path().resolve(FileNames.path(name));
         var found = FileStatus.of(path);
         if (found.isEmpty() || found.get().type().isEmpty()) {
             return;
@@ -85,7 +86,7 @@ public final class TreeReader {
 
     private void link(Path path, FileStatus status, String entry) throws IOException {
         try {
-            var target = Files.readSymbolicLink(path).toString();
+            var target = FileNames.text(Files.readSymbolicLink(path));
             out.add(status.entry(entry, FileType.SYMBOLIC_LINK, target), InputStream.nullInputStream());
         } catch (NoSuchFileException e) {
             // The file was removed meanwhile.

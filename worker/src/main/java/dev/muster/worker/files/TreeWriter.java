@@ -1,5 +1,6 @@
 package dev.muster.worker.files;
 
+import dev.muster.tar.FileNames;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarReader;
@@ -50,7 +51,7 @@ public final class TreeWriter {
     }
 
     private void write(TarEntry entry, InputStream content) throws IOException {
-        var name = Path.of(entry.name()).normalize();
+        var name = FileNames.path(entry.name()).normalize();
         if (name.isAbsolute() || name.startsWith("..")) {
             throw new IOException("the archive has a name that leads out of its directory: " + entry.name());
         }
@@ -58,8 +59,8 @@ public final class TreeWriter {
             return;
         }
         try (var parent = parent(Optional.ofNullable(name.getParent()))) {
-            var last = String.valueOf(name.getFileName());
-            var path = parent.path().resolve(last);
+            var last = FileNames.text(name.getFileName());
+            var path = parent.path().resolve(name.getFileName());
             make(entry, path, content);
             own(entry, path);
             if (entry.type() != FileType.SYMBOLIC_LINK && entry.type() != FileType.HARD_LINK) {
@@ -70,7 +71,7 @@ public final class TreeWriter {
 
     /** Opens and holds the parent directory, and creates any missing directories. */
     private HeldPath parent(Optional<Path> relative) throws IOException {
-        var path = directory + relative.map(each -> "/" + each).orElse("");
+        var path = directory + relative.map(each -> "/" + FileNames.text(each)).orElse("");
         var found = HeldPath.inRoot(root, path);
         if (found.isPresent() && Files.isDirectory(found.get().path())) {
             return found.get();
@@ -80,7 +81,7 @@ public final class TreeWriter {
             throw new IOException(directory + " is not a directory");
         }
         try (var above = parent(Optional.ofNullable(relative.get().getParent()))) {
-            var made = above.path().resolve(String.valueOf(relative.get().getFileName()));
+            var made = above.path().resolve(relative.get().getFileName());
             Files.createDirectory(made);
             Files.setAttribute(made, "unix:mode", DIRECTORY_MODE, LinkOption.NOFOLLOW_LINKS);
         }
@@ -107,7 +108,7 @@ public final class TreeWriter {
                     content.transferTo(out);
                 }
             }
-            case SYMBOLIC_LINK -> Files.createSymbolicLink(path, Path.of(entry.link()));
+            case SYMBOLIC_LINK -> Files.createSymbolicLink(path, FileNames.path(entry.link()));
             case HARD_LINK -> link(entry, path);
             case PIPE -> node(path, "p", List.of());
             case CHARACTER_DEVICE -> node(path, "c", List.of("" + entry.major(), "" + entry.minor()));
@@ -118,8 +119,8 @@ public final class TreeWriter {
 
     /** Names in an archive, including the targets of hard links, are relative to the target directory. */
     private void link(TarEntry entry, Path path) throws IOException {
-        var target = Path.of("/", entry.link()).normalize();
-        try (var place = Place.find(root, directory + target).orElse(null)) {
+        var target = FileNames.path("/" + entry.link()).normalize();
+        try (var place = Place.find(root, directory + FileNames.text(target)).orElse(null)) {
             if (place == null) {
                 throw new IOException("the archive has a link to " + entry.link() + ", which is not there");
             }
@@ -128,6 +129,9 @@ public final class TreeWriter {
     }
 
     private static void node(Path path, String type, List<String> numbers) throws IOException {
+        if (!path.toString().equals(FileNames.text(path))) {
+            throw new IOException("the name of the device or pipe " + path.getFileName() + " is not valid UTF-8");
+        }
         var command = new java.util.ArrayList<>(List.of("mknod", path.toString(), type));
         command.addAll(numbers);
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();

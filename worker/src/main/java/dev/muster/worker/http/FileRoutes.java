@@ -91,25 +91,27 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
 
     void read(Asked asked) throws IOException {
         var path = path(asked);
-        try (var place = found(asked, path);
-                var out = new BufferedOutputStream(asked.exchange().stream(200, ARCHIVE), BUFFER_BYTES)) {
-            var writer = new TarWriter(out);
+        try (var place = found(asked, path)) {
             var name = name(path);
-            new TreeReader(writer, Set.of()).add(place, name.equals("/") ? "." : name, Path.of(path));
-            writer.end();
-            containers.events(container).tell("archive-path");
+            send(asked, place, name.equals("/") ? "." : name, Path.of(path), Set.of(), "archive-path");
         }
     }
 
     void export(Asked asked) throws IOException {
-        var mounted = MountTable.pointsOf(pid);
-        try (var root = Place.find(root(), "/").orElseThrow();
-                var out = new BufferedOutputStream(asked.exchange().stream(200, ARCHIVE), BUFFER_BYTES)) {
-            var writer = new TarWriter(out);
-            new TreeReader(writer, mounted).add(root, "", Path.of("/"));
-            writer.end();
-            containers.events(container).tell("export");
+        try (var root = Place.find(root(), "/").orElseThrow()) {
+            send(asked, root, "", Path.of("/"), MountTable.pointsOf(pid), "export");
         }
+    }
+
+    /** A failure leaves the response without its end, so that no client takes a part for the whole archive. */
+    private void send(Asked asked, Place place, String entry, Path inside, Set<Path> mounted, String event)
+            throws IOException {
+        var out = new BufferedOutputStream(asked.exchange().stream(200, ARCHIVE), BUFFER_BYTES);
+        var writer = new TarWriter(out);
+        new TreeReader(writer, mounted).add(place, entry, inside);
+        writer.end();
+        containers.events(container).tell(event);
+        out.close();
     }
 
     void write(Asked asked) throws IOException {

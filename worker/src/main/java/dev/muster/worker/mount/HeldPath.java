@@ -1,5 +1,6 @@
 package dev.muster.worker.mount;
 
+import dev.muster.tar.FileNames;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -8,6 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -100,7 +102,7 @@ public final class HeldPath implements AutoCloseable {
             }
             try (var _ = new HeldPath(top)) {
                 how.setAtIndex(ValueLayout.JAVA_LONG, 2, resolve | NO_MAGIC_LINKS);
-                int found = call(state, top, arena.allocateFrom(path.isEmpty() ? "." : path), how);
+                int found = call(state, top, name(arena, path.isEmpty() ? "." : path), how);
                 if (found >= 0) {
                     return Optional.of(new HeldPath(found));
                 }
@@ -116,6 +118,11 @@ public final class HeldPath implements AutoCloseable {
         } catch (Throwable e) {
             throw Libc.unchecked(e);
         }
+    }
+
+    private static MemorySegment name(Arena arena, String path) {
+        var bytes = FileNames.bytes(path);
+        return arena.allocateFrom(ValueLayout.JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1));
     }
 
     private static int call(MemorySegment state, int directory, MemorySegment path, MemorySegment how)

@@ -1,5 +1,6 @@
 package dev.muster.worker.mount;
 
+import dev.muster.tar.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ public final class MountTable {
             var points = new HashSet<Path>();
             // Paths are bytes. One character per byte preserves paths that are not valid text.
             for (var line : Files.readAllLines(table, StandardCharsets.ISO_8859_1)) {
-                points.add(Path.of(unescape(line.split(" ", MOUNT_POINT_FIELD + 2)[MOUNT_POINT_FIELD])));
+                points.add(FileNames.path(unescape(line.split(" ", MOUNT_POINT_FIELD + 2)[MOUNT_POINT_FIELD])));
             }
             return points;
         } catch (IOException e) {
@@ -57,6 +58,6 @@ public final class MountTable {
                 bytes.append(field.charAt(i));
             }
         }
-        return new String(bytes.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return FileNames.text(bytes.toString().getBytes(StandardCharsets.ISO_8859_1), 0, bytes.length());
     }
 }

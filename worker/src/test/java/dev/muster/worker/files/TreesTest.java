@@ -12,6 +12,7 @@ import dev.muster.worker.runtime.ContainerDisk;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -154,5 +155,27 @@ class TreesTest {
                         new Change(Path.of("/etc/kept"), Kind.MODIFIED),
                         new Change(Path.of("/srv"), Kind.ADDED),
                         new Change(Path.of("/srv/empty"), Kind.ADDED));
+    }
+
+    @Test
+    void namesKeepTheirBytesInAnyEncoding() throws IOException {
+        var latin1 = Path.of(URI.create("file:///Gr%FC%DFe")).getFileName();
+        var utf8 =
+                Path.of(URI.create("file:///Gr%C3%BC%C3%9Fe%20%25%F0%9F%92%80")).getFileName();
+        var inner = Files.createDirectory(root.resolve("data").resolve(latin1));
+        Files.writeString(inner.resolve(utf8), "text");
+        Files.createLink(inner.resolve(latin1), inner.resolve(utf8));
+        var target = Path.of("/data/..").resolve(latin1).resolve(utf8);
+        Files.createSymbolicLink(inner.resolve("link"), target);
+        Files.createDirectories(root.resolve("copy"));
+
+        new TreeWriter(root, "/copy", Optional.empty()).write(new ByteArrayInputStream(read("/data", "data")));
+
+        var copy = root.resolve("copy/data").resolve(latin1);
+        assertThat(Files.readString(copy.resolve(utf8))).isEqualTo("text");
+        assertThat(Files.isSameFile(copy.resolve(utf8), copy.resolve(latin1))).isTrue();
+        assertThat(Files.readSymbolicLink(copy.resolve("link"))).isEqualTo(target);
+        assertThat(ImageDifference.of(new ContainerDisk(root, List.of()), Set.of()))
+                .contains(new Change(Path.of("/data").resolve(latin1).resolve(utf8), Kind.ADDED));
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.cli.container;
 
+import dev.muster.tar.FileNames;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarReader;
@@ -67,7 +68,7 @@ final class LocalFiles {
                 Integer.toUnsignedLong((int) status.get("gid")),
                 type == FileType.FILE ? (long) status.get("size") : 0,
                 ((FileTime) status.get("lastModifiedTime")).toInstant(),
-                type == FileType.SYMBOLIC_LINK ? Files.readSymbolicLink(file).toString() : "",
+                type == FileType.SYMBOLIC_LINK ? FileNames.text(Files.readSymbolicLink(file)) : "",
                 0,
                 0);
         bytes += entry.size();
@@ -77,7 +78,7 @@ final class LocalFiles {
         if (type == FileType.DIRECTORY) {
             try (var below = Files.newDirectoryStream(file)) {
                 for (var each : below) {
-                    add(each, name + "/" + each.getFileName(), writer);
+                    add(each, name + "/" + FileNames.text(each.getFileName()), writer);
                 }
             }
         }
@@ -105,8 +106,9 @@ final class LocalFiles {
         }
     }
 
-    private static String renamed(String name, String before, String now) {
-        return name.equals(before) || name.startsWith(before + "/") ? now + name.substring(before.length()) : name;
+    private static Path renamed(String name, String before, String now) {
+        return FileNames.path(
+                name.equals(before) || name.startsWith(before + "/") ? now + name.substring(before.length()) : name);
     }
 
     /** Checks that all paths between the top and the target are directories, not links. */
@@ -138,7 +140,7 @@ final class LocalFiles {
                     }
                 }
                 case SYMBOLIC_LINK -> {
-                    Files.createSymbolicLink(target, Path.of(entry.link()));
+                    Files.createSymbolicLink(target, FileNames.path(entry.link()));
                     return;
                 }
                 case HARD_LINK -> {
