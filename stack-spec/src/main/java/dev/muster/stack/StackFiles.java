@@ -5,6 +5,7 @@ import dev.muster.stack.convert.Namespace;
 import dev.muster.stack.convert.Places;
 import dev.muster.stack.convert.StackConverter;
 import dev.muster.stack.document.Dialect;
+import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.document.YamlWriter;
@@ -15,12 +16,14 @@ import dev.muster.stack.load.StackOptions;
 import dev.muster.stack.load.Surroundings;
 import dev.muster.stack.load.Variables;
 import dev.muster.stack.schema.KeyOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Stack files, with the context in which they are read.
@@ -55,6 +58,7 @@ public record StackFiles(
         Surroundings surroundings = surroundings();
         Optional<Value.Mapping> merged = load(surroundings, true);
         Optional<StackSpec> specs = merged.map(new StackConverter(stack, surroundings)::convert);
+        checkEncoding(surroundings);
         return surroundings.problems().none() && specs.isPresent()
                 ? new StackResult.Parsed(
                         specs.get(), surroundings.warnings(), new Places(new Namespace(stack), merged.get()))
@@ -89,9 +93,24 @@ public record StackFiles(
                     surroundings.problems(),
                     new ArrayList<>());
             new StackConverter(SOME_STACK, deployment).convert(merged.get());
+            checkEncoding(surroundings);
         }
         return new StackResult.Rendered(
                 yaml, surroundings.warnings(), surroundings.problems().all());
+    }
+
+    /** Refuses the variables in use whose bytes were not text. Such bytes arrive as lone surrogates. */
+    private void checkEncoding(Surroundings surroundings) {
+        for (String name : new TreeSet<>(surroundings.variables().names())) {
+            if (!StandardCharsets.UTF_8.newEncoder().canEncode(environment.getOrDefault(name, ""))) {
+                surroundings
+                        .problems()
+                        .add(
+                                Position.start(sources.getFirst().name()),
+                                "the variable " + name + " is not valid UTF-8",
+                                "convert it, for example with iconv");
+            }
+        }
     }
 
     private Surroundings surroundings() {

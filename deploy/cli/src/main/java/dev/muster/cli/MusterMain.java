@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.console.Console.Terminal;
 import dev.muster.cli.console.ShownStream;
@@ -35,11 +36,11 @@ public final class MusterMain {
                 err,
                 System.in,
                 terminal,
-                System.getenv(),
+                CallerText.environment(System.getenv()),
                 Path.of("").toAbsolutePath(),
                 InstantSource.system(),
                 System::nanoTime);
-        int status = Muster.run(List.of(arguments), console);
+        int status = Muster.run(CallerText.arguments(List.of(arguments)), console);
         out.flush();
         err.flush();
         // halt, not exit: nothing has to run at the end, and exit would set up logging only for itself.

@@ -1,6 +1,7 @@
 package dev.muster.cli.auth;
 
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
 import java.io.IOException;
@@ -78,8 +79,13 @@ final class CredentialProgram {
         try {
             ProcessBuilder builder =
                     new ProcessBuilder(find(program), verb).redirectError(ProcessBuilder.Redirect.DISCARD);
-            builder.environment().clear();
-            builder.environment().putAll(console.environment());
+            // Inherited values keep their bytes, even if they are not text.
+            builder.environment().keySet().retainAll(console.environment().keySet());
+            console.environment().forEach((variable, value) -> {
+                if (CallerText.isValid(value)) {
+                    builder.environment().put(variable, value);
+                }
+            });
             return output(builder.start(), input);
         } catch (IOException failure) {
             throw new CommandFailure("error getting credentials: " + program + ": " + failure.getMessage());

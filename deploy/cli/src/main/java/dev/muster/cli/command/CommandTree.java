@@ -1,6 +1,7 @@
 package dev.muster.cli.command;
 
 import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flag;
@@ -11,6 +12,7 @@ import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import dev.muster.stack.grammar.SyntaxFailure;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,13 @@ public final class CommandTree {
 
     /** Runs a command line; returns the exit code. Never throws for a user's mistake. */
     public int run(List<String> line, Console console) {
+        for (int i = 0; i < line.size(); i++) {
+            if (!CallerText.isValid(line.get(i))) {
+                // The argument may be a password, so it is not shown.
+                console.warn("muster: argument " + (i + 1) + " is not valid UTF-8: convert it, for example with iconv");
+                return 1;
+            }
+        }
         Arguments global;
         try {
             global = FlagParser.parse(globalFlags(), false, line);
@@ -139,6 +148,9 @@ public final class CommandTree {
         } catch (CommandFailure failure) {
             console.warn(failure.getMessage());
             return command.exitCodes().ofFailure(failure.exitCode());
+        } catch (InvalidPathException failure) {
+            console.warn("muster: the file name " + failure.getInput() + " cannot be used: it must be valid UTF-8");
+            return command.exitCodes().failure();
         } catch (TemplateFailure failure) {
             console.warn(failure.getMessage());
             return CommandFailure.TEMPLATE;

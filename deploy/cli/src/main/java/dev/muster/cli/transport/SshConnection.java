@@ -1,5 +1,6 @@
 package dev.muster.cli.transport;
 
+import dev.muster.cli.console.CallerText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +40,9 @@ final class SshConnection implements Connection {
     static SshConnection connect(DaemonAddress.Ssh address, LongSupplier nanos, Duration patience) {
         Process ssh;
         try {
-            ssh = new ProcessBuilder(command(address)).start();
+            var builder = new ProcessBuilder(command(address));
+            CallerText.restoreLocale(builder.environment());
+            ssh = builder.start();
         } catch (IOException failure) {
             throw new UnreachableFailure(
                     "Cannot run ssh, which " + address + " needs (package openssh-client): " + failure.getMessage());

@@ -1,6 +1,7 @@
 package dev.muster.cli.value;
 
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.console.CallerText;
 import dev.muster.cli.console.Console;
 import dev.muster.stack.document.EnvLines;
 import dev.muster.stack.document.Problems;
@@ -29,7 +30,7 @@ public final class EnvFile {
         List<String> variables = new ArrayList<>();
         for (var variable : EnvLines.read(name, bytes(name, console), problems, warnings)) {
             variable.value()
-                    .or(() -> Optional.ofNullable(console.environment().get(variable.name())))
+                    .or(() -> ofCaller(variable.name(), console))
                     .ifPresent(value -> variables.add(variable.name() + "=" + value));
         }
         if (!problems.none()) {
@@ -59,7 +60,14 @@ public final class EnvFile {
      * there, it stays a bare name.
      */
     public static String expand(String variable, Console console) {
-        String value = console.environment().get(variable);
-        return variable.contains("=") || value == null ? variable : variable + "=" + value;
+        return ofCaller(variable, console).map(value -> variable + "=" + value).orElse(variable);
+    }
+
+    private static Optional<String> ofCaller(String name, Console console) {
+        if (!CallerText.isValid(console.variable(name))) {
+            throw new CommandFailure(
+                    "the variable " + name + " is not valid UTF-8: convert it, for example with iconv");
+        }
+        return Optional.ofNullable(console.environment().get(name));
     }
 }
