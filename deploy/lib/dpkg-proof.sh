@@ -69,7 +69,7 @@ is "restart musterd.service " "$(cat "$host/calls")" "asked of systemd by the in
 cp "$2" "$host/docker.deb"
 on_copy dpkg --force-depends --force-conflicts --force-overwrite --install /docker.deb
 is "$(chroot "$host" /usr/bin/muster --version)" "$(chroot "$host" /usr/bin/docker --version)" "the docker command"
-is /run/muster/docker.sock "$(chroot "$host" readlink /var/run/docker.sock)" "Docker's socket"
+is muster/docker.sock "$(chroot "$host" readlink /var/run/docker.sock)" "Docker's socket"
 on_copy dpkg --remove muster-docker
 [ ! -L "$host/run/docker.sock" ] || die "Docker's socket outlives muster-docker"
 

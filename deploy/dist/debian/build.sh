@@ -69,7 +69,7 @@ docker_files() {
     ln -s muster "$package/usr/bin/docker"
     ln -s muster "$package/usr/share/doc/muster-docker"
     ln -s muster.1.gz "$package/usr/share/man/man1/docker.1.gz"
-    echo 'L+ /run/docker.sock - - - - /run/muster/docker.sock' >"$package/usr/lib/tmpfiles.d/muster-docker.conf"
+    echo 'L+ /run/docker.sock - - - - muster/docker.sock' >"$package/usr/lib/tmpfiles.d/muster-docker.conf"
     install_file 755 "$dist/debian/docker.postinst" DEBIAN/postinst
     install_file 755 "$dist/debian/docker.postrm" DEBIAN/postrm
 }

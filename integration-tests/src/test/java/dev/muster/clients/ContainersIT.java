@@ -123,13 +123,19 @@ class ContainersIT {
             run() { docker run -d --init -l life --name "$@" busybox httpd -f -h /etc; }
             run served --restart unless-stopped --network open --hostname served-host
             run always --restart always; run unless --restart unless-stopped; run never
-            docker stop always unless""");
+            docker stop always unless
+            socket=${DOCKER_HOST#unix://}
+            docker run -d --init --name watcher --restart always -v $socket:/var/run/docker.sock:ro \\
+                -v ${socket%/*}:/directory -u 0 --entrypoint sleep myapi 1d""");
+        var ping = "for socket in /var/run /directory; do docker exec watcher"
+                + " curl -s --unix-socket $socket/docker.sock http://d/_ping; done";
         var ask = "muster exec pages timeout 3 wget -qO- http://served/hostname";
         var identity = "docker inspect -f '{{.State.Pid}} {{.NetworkSettings.Networks.open.IPAddress}}' served";
         var states = "docker ps -a -f label=life --format '{{.Names}}={{.State}}' | sort | xargs";
         var before = type(WORKER, identity);
         cluster.host("kill", WORKER);
         cluster.host("start", WORKER);
+        assertThat(type(WORKER, ping)).isEqualTo("OKOK");
         soon(WORKER, identity, before);
         soon(1, ask, "served-host");
         assertThat(type(WORKER, states)).isEqualTo("always=exited never=running served=running unless=exited");
@@ -138,11 +144,12 @@ class ContainersIT {
         cluster.host("start", WORKER);
         soon(WORKER, states, "always=running never=exited served=running unless=exited");
         soon(1, ask, "served-host");
+        soon(WORKER, ping, "OKOK");
 
         assertThat(cluster.type(1, "muster service rm pages && muster network rm open")
                         .err())
                 .contains("in use by container served on node-4");
-        type(WORKER, "docker rm -f served always unless never");
+        type(WORKER, "docker rm -f served always unless never watcher");
         soon(1, "muster network rm open", "open");
     }
 

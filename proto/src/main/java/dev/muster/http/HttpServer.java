@@ -19,12 +19,12 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,13 +41,10 @@ import java.util.function.Supplier;
  * Connections from a network are limited in number ({@link Visitors}), and are closed if they send no request.
  */
 public final class HttpServer implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(HttpServer.class.getName());
-
     private final EventLoopGroup events = new MultiThreadIoEventLoopGroup(1, LastingEpoll.factory());
     private final ExecutorService handlers = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("http-", 0).factory());
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final List<Path> sockets = new ArrayList<>();
     private final Visitors visitors = new Visitors();
     private final HttpProtocol protocol;
 
@@ -65,6 +62,9 @@ public final class HttpServer implements AutoCloseable {
         Path closet = socket.resolveSibling(".new");
         Path unseen = closet.resolve("s");
         try {
+            if (hasListener(socket)) {
+                throw new IOException("another program listens there");
+            }
             Files.deleteIfExists(unseen);
             Files.deleteIfExists(closet);
             Files.createDirectory(
@@ -76,9 +76,16 @@ public final class HttpServer implements AutoCloseable {
             Files.setPosixFilePermissions(unseen, PosixFilePermissions.fromString("rw-------"));
             Files.move(unseen, socket, StandardCopyOption.ATOMIC_MOVE);
             Files.delete(closet);
-            sockets.add(socket);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen on " + socket + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean hasListener(Path socket) {
+        try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            return true;
+        } catch (IOException refused) {
+            return false;
         }
     }
 
@@ -170,18 +177,11 @@ public final class HttpServer implements AutoCloseable {
         return bound.channel();
     }
 
-    /** Stops listening, closes open connections, and removes the socket files. */
+    /** Stops listening and closes open connections. A socket file stays, so that containers can still mount it. */
     @Override
     public synchronized void close() {
         connections.close().awaitUninterruptibly();
         handlers.shutdownNow();
         events.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
-        for (Path socket : sockets) {
-            try {
-                Files.deleteIfExists(socket);
-            } catch (IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "cannot remove {0}: {1}", socket, e.getMessage());
-            }
-        }
     }
 }

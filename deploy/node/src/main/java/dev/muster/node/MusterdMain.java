@@ -81,13 +81,13 @@ public final class MusterdMain {
         FileChannel lock = lock(options.dataDir);
         TimeAndRandomness sources = new TimeAndRandomness(
                 InstantSource.system(), System::nanoTime, new SplittableRandom(), new SecureRandom());
+        LocalApi api = LocalApi.open(options);
         Host host = Host.start(options, build, sources);
         ClusterPart part = new ClusterPart(host);
         RemoteApi remote = new RemoteApi(host, part);
         MetricsRoutes pages = new MetricsRoutes(host, part);
         DashboardSite dashboard = new DashboardSite(host, part, pages);
         MetricsSite metrics = new MetricsSite(options, pages);
-        LocalApi api = new LocalApi(host, part, remote::problem, dashboard, pages);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(() -> {
             dashboard.close();
             remote.close();
@@ -95,7 +95,7 @@ public final class MusterdMain {
             stop(api, part, host, options.runDir.resolve(STOP_CONTAINERS));
             release(lock);
         }));
-        api.listen();
+        api.serve(host, part, remote::problem, dashboard, pages);
         Systemd.ready();
         remote.start();
         metrics.start();
