@@ -4,8 +4,11 @@ import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Slot;
 import dev.muster.manager.state.Touched;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +17,8 @@ import java.util.TreeSet;
 
 /**
  * Gives a node an address of its own in each network that it takes part in: the ingress network, and those of its tasks
- * that have not ended. Its stand-alone containers get their addresses too. Pure except for the addresses taken.
+ * that have not ended. It keeps the address while a task that has ended there is being replaced, because the next task
+ * often comes back. Its stand-alone containers get their addresses too. Pure except for the addresses taken.
  */
 final class NodeAllocation {
     private NodeAllocation() {}
@@ -26,8 +30,8 @@ final class NodeAllocation {
     record Result(Node node, List<String> problems) {}
 
     /**
-     * Nodes that need work although they were not touched: those without an ingress address, and those in deleted
-     * networks.
+     * Nodes that need work although they were not touched: those without an ingress address, those in deleted
+     * networks, and those that may have kept an address for a touched task.
      */
     static Set<String> outOfStep(ClusterState state, AddressBook addresses, Touched touched) {
         var ingress = addresses.ingress().map(Network::getId);
@@ -45,6 +49,12 @@ final class NodeAllocation {
             if (state.network(id).isEmpty()) {
                 nodes.addAll(state.nodesIn(id).keySet());
             }
+        }
+        for (var id : touched.ids(Kind.KIND_TASK)) {
+            state.task(id)
+                    .flatMap(task -> state.task(task.getReplaces()))
+                    .filter(earlier -> TaskStates.ended(earlier) && earlier.getNetworksCount() > 0)
+                    .ifPresent(earlier -> nodes.add(earlier.getNodeId()));
         }
         return nodes;
     }
@@ -66,7 +76,7 @@ final class NodeAllocation {
                         .ifPresent(network -> wanted.add(network.getId())));
         var attachments = new ArrayList<NetworkAttachment>();
         for (var present : node.getAttachmentsList()) {
-            if (wanted.remove(present.getNetworkId())) {
+            if (wanted.remove(present.getNetworkId()) || mayReturn(state, node, present.getNetworkId())) {
                 attachments.add(present);
             }
         }
@@ -94,5 +104,29 @@ final class NodeAllocation {
             }
         }
         return new Result(allocated.build(), problems);
+    }
+
+    /** Whether a task of the network has ended on the node, and the next one may be placed there in a moment. */
+    private static boolean mayReturn(ClusterState state, Node node, String networkId) {
+        return state.network(networkId).isPresent()
+                && state.tasksByNode(node.getId()).values().stream()
+                        .filter(task -> task.getNetworksList().stream()
+                                .anyMatch(place -> place.getNetworkId().equals(networkId)))
+                        .anyMatch(task -> isBeingReplaced(state, task));
+    }
+
+    /** A replacement that waits with an error does not count: it may be waiting for the node's address to be free. */
+    private static boolean isBeingReplaced(ClusterState state, Task ended) {
+        if (TaskStates.before(ended.getDesiredState(), TaskState.TASK_COMPLETE)) {
+            return true;
+        }
+        var slot = ended.getSlot() == 0
+                ? Slot.global(ended.getServiceId(), ended.getNodeId())
+                : Slot.replica(ended.getServiceId(), ended.getSlot());
+        return state.tasksBySlot(slot).stream()
+                .anyMatch(next -> next.getReplaces().equals(ended.getId())
+                        && TaskStates.active(next)
+                        && !TaskStates.holds(next)
+                        && next.getStatus().getErr().isEmpty());
     }
 }
