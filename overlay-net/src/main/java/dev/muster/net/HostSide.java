@@ -220,6 +220,10 @@ final class HostSide implements AutoCloseable {
      * @param hosts the underlay addresses of all hosts that have tunnels to this one
      */
     void program(Optional<LocalNetwork> wanted, SortedSet<Ipv4> hosts, boolean anyEncrypted) {
+        if (ingress != null && wanted.filter(ingress::equals).isEmpty()) {
+            links.leaveIngress();
+            ingress = null;
+        }
         var member = wanted.map(found -> found.tables().nodeAddress());
         var cutOff = ingress == null ? member.flatMap(links::lostBy) : Optional.<Ipv4>empty();
         var network = wanted.filter(_ -> cutOff.isEmpty());

@@ -121,18 +121,14 @@ final class LocalNetwork implements AutoCloseable {
         return local.contains(address);
     }
 
-    boolean idle() {
-        return local.isEmpty();
-    }
-
-    /** Whether the tables can be applied without recreating the network. */
+    /** Whether the tables can be applied without opening the network again. */
     boolean fits(NetworkTables next) {
         return next.network().getVni() == bridge.shape().vni()
                 && next.ingress() == bridge.shape().ingress()
                 && next.nodeAddress().equals(bridge.shape().nodeAddress());
     }
 
-    /** Records that a sandbox from an earlier daemon holds this address. */
+    /** Records that a sandbox has held this address since before the network was opened. */
     void adopt(Ipv4 address) {
         bridge.hold(address);
         local.add(address);

@@ -12,10 +12,12 @@ import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.tunnel.Tunnels;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -39,6 +41,10 @@ final class LocalNetworks implements AutoCloseable {
     private final Map<String, String> failures = new HashMap<>();
 
     private boolean mayHaveTunnels = true;
+    private boolean adopted;
+
+    /** The networks in the latest tables. Others stay only until their last container has left. */
+    private Set<String> assigned = Set.of();
 
     LocalNetworks(OverlayConfig config, NamespacePins pins, HostSide host, Tunnels tunnels) {
         this.tunnels = tunnels;
@@ -55,10 +61,12 @@ final class LocalNetworks implements AutoCloseable {
         return attachments.stream().map(NetworkAttachment::getNetworkId).allMatch(networks::containsKey);
     }
 
+    /** The ingress network. One that has been replaced may still be here beside the new one. */
     Optional<LocalNetwork> ingress() {
         return networks.values().stream()
                 .filter(network -> network.tables().ingress())
-                .findFirst();
+                .max(Comparator.comparing(
+                        network -> assigned.contains(network.tables().id())));
     }
 
     /** The addresses of the hosts through which clients of published ports enter; empty without an ingress network. */
@@ -97,11 +105,7 @@ final class LocalNetworks implements AutoCloseable {
     LocalNetwork program(NetworkTables tables, Collection<SandboxRecord> sandboxes) {
         var present = networks.get(tables.id());
         if (present != null && !present.fits(tables)) {
-            if (!present.idle()) {
-                throw OverlayException.temporary(
-                        "its identifier or this node's address has changed while containers are on it");
-            }
-            destroy(tables.id());
+            networks.remove(tables.id()).close();
             present = null;
         }
         if (present == null) {
@@ -112,12 +116,20 @@ final class LocalNetworks implements AutoCloseable {
                     if (attachment.getNetworkId().equals(tables.id())) {
                         present.adopt(
                                 InterfaceAddress.parse(attachment.getAddress()).address());
+                        adopted = true;
                     }
                 }
             }
         }
         present.program(tables);
         return present;
+    }
+
+    /** Whether a network was opened with containers on it since the last call. They may need new links. */
+    boolean takeAdopted() {
+        boolean any = adopted;
+        adopted = false;
+        return any;
     }
 
     private LocalNetwork open(NetworkTables tables) {
@@ -167,6 +179,7 @@ final class LocalNetworks implements AutoCloseable {
      */
     void drop(SortedMap<String, NetworkTables> desired, Collection<SandboxRecord> sandboxes, List<String> problems) {
         failures.clear();
+        assigned = Set.copyOf(desired.keySet());
         var inUse = sandboxes.stream()
                 .flatMap(record -> record.spec().attachments().stream())
                 .map(NetworkAttachment::getNetworkId)

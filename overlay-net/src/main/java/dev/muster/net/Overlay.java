@@ -137,7 +137,7 @@ public final class Overlay implements AutoCloseable {
                 problems,
                 "routing mesh",
                 () -> host.program(networks.ingress(), networks.peers(), networks.anyEncrypted()));
-        if (!programmed) {
+        if (networks.takeAdopted() || !programmed) {
             look(problems);
         }
         sandboxes.welcome(problems);

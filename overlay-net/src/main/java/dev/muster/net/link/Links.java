@@ -55,8 +55,8 @@ final class Links {
             Optional<String> kind,
             Optional<Tunnel> tunnel) {}
 
-    /** Where a VXLAN device's packets come from, and the port that they go to. */
-    record Tunnel(Ipv4 local, int port) {}
+    /** A VXLAN device's network identifier, where its packets come from, and the port that they go to. */
+    record Tunnel(int vni, Ipv4 local, int port) {}
 
     static NetlinkRequest bridge(String name, int index, Mac mac, int mtu) {
         return created("create bridge " + name, name, index, mtu)
@@ -145,12 +145,6 @@ final class Links {
                 .attribute(IFLA_MASTER, master);
     }
 
-    static NetlinkRequest hardwareAddress(int index, Mac mac) {
-        return new NetlinkRequest("give link " + index + " the address " + mac, RTM_NEWLINK, 0)
-                .link(UNSPEC, index, 0, 0)
-                .attribute(IFLA_ADDRESS, mac.octets());
-    }
-
     static NetlinkRequest port(String name, PortOptions options) {
         return new NetlinkRequest("set up bridge port " + name, RTM_NEWLINK, 0)
                 .link(UNSPEC, 0, 0, 0)
@@ -199,9 +193,13 @@ final class Links {
         var attributes = NetlinkReply.attributes(details, 0);
         var local = attributes.get(IFLA_VXLAN_LOCAL);
         var port = attributes.get(IFLA_VXLAN_PORT);
-        return local == null || port == null
+        var vni = attributes.get(IFLA_VXLAN_ID);
+        return vni == null || local == null || port == null
                 ? Optional.empty()
-                : Optional.of(new Tunnel(Ipv4.of(local), ByteBuffer.wrap(port).getShort() & 0xffff));
+                : Optional.of(new Tunnel(
+                        NetlinkReply.number(vni),
+                        Ipv4.of(local),
+                        ByteBuffer.wrap(port).getShort() & 0xffff));
     }
 
     private static NetlinkRequest created(String what, String name, int index, int mtu) {

@@ -46,7 +46,7 @@ public final class OverlayBridge implements AutoCloseable {
     private boolean portsAreOurs;
 
     /**
-     * The settings that cannot change while the network exists on this node.
+     * The settings of a network on this node. To change them, close the bridge and {@link #adopt} it again.
      *
      * @param nodeAddress this node's own address
      * @param ingress if true, the host is a member with the node's address, and the bridge has no address
@@ -92,7 +92,7 @@ public final class OverlayBridge implements AutoCloseable {
         }
     }
 
-    /** Takes over the pinned namespace, with the node's current address, and creates its missing parts. */
+    /** Takes over the pinned namespace, with the current shape, and creates its missing parts. */
     public static OverlayBridge adopt(
             NamespacePins pins, String pin, Shape shape, Underlay underlay, NetlinkSocket host, Shortcuts shortcuts) {
         var namespace = pins.open(pin);
@@ -102,8 +102,8 @@ public final class OverlayBridge implements AutoCloseable {
         });
         var adopted = new OverlayBridge(shape, underlay, namespace, socket, shortcuts);
         try {
+            adopted.removeIfReaddressed();
             adopted.mend(host);
-            adopted.readdress();
             return adopted;
         } catch (RuntimeException e) {
             adopted.close();
@@ -133,7 +133,7 @@ public final class OverlayBridge implements AutoCloseable {
     public boolean mend(NetlinkSocket host) {
         var links = new TreeMap<Integer, Links.Link>();
         Links.list(socket).forEach(link -> links.put(link.index(), link));
-        var end = new Links.Tunnel(underlay.address, underlay.port);
+        var end = new Links.Tunnel(shape.vni, underlay.address, underlay.port);
         var tunnel = links.get(TUNNEL_INDEX);
         if (tunnel == null || !tunnel.tunnel().equals(Optional.of(end))) {
             socket.execute(Links.delete(TUNNEL));
@@ -345,29 +345,22 @@ public final class OverlayBridge implements AutoCloseable {
         namespace.close();
     }
 
-    /** Updates the bridge after the node has got another address in the network. */
-    private void readdress() {
-        if (shape.ingress) {
-            return;
+    /**
+     * Removes the bridge and its members' ports if they were made for another address of the node. The members' routes
+     * and neighbour entries name that address, and go with their links. All of it is then recreated like any lost link,
+     * and open connections survive.
+     */
+    private void removeIfReaddressed() {
+        var mac = Optional.of(new Mac(shape.nodeAddress.address()));
+        var links = Links.list(socket);
+        if (links.stream()
+                .anyMatch(link -> link.index() == BRIDGE_INDEX && !link.mac().equals(mac))) {
+            socket.execute(links.stream()
+                    .filter(link -> link.index() >= HOST_INDEX)
+                    .map(link -> Links.delete(link.name()))
+                    .toList());
+            // Last, so that the next attempt finishes an interrupted one.
+            socket.execute(Links.delete(BRIDGE));
         }
-        var stale = new ArrayList<NetlinkRequest>();
-        for (var address : Addresses.list(socket)) {
-            if (address.index() == BRIDGE_INDEX
-                    && address.address().prefixLength() < 32
-                    && !address.address().equals(shape.nodeAddress)) {
-                stale.add(Addresses.remove(BRIDGE_INDEX, address.address()));
-            }
-        }
-        var mac = new Mac(shape.nodeAddress.address());
-        boolean same = Links.list(socket).stream()
-                .anyMatch(link -> link.index() == BRIDGE_INDEX
-                        && link.mac().filter(mac::equals).isPresent());
-        if (!same) {
-            // This deletes all neighbours of the bridge, even permanent ones, so it must happen before they are
-            // observed.
-            stale.add(Links.hardwareAddress(BRIDGE_INDEX, mac));
-        }
-        stale.add(Addresses.add(BRIDGE_INDEX, shape.nodeAddress));
-        socket.execute(stale);
     }
 }
