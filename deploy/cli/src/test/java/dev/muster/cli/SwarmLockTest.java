@@ -65,6 +65,14 @@ class SwarmLockTest {
     }
 
     @Test
+    void aRecoveryWithAutolockShowsTheKey() {
+        aCluster("");
+        daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
+        assertThat(Run.of(daemon, "swarm init --force-new-cluster --autolock").out())
+                .endsWith(KEY_TEXT);
+    }
+
+    @Test
     void updateChangesWhatIsSaidAndLeavesTheRest() {
         aCluster("task_history_limit: 9 snapshot_interval: 50");
         assertThat(Run.of(

@@ -62,6 +62,18 @@ public final class Clusters {
         throw ControlFailure.unavailable("the cluster's root certificate is being changed: try again in a moment");
     }
 
+    /** Turns autolock on. A cluster that is locked keeps its key. */
+    public void lock() {
+        transactions.commit("UpdateCluster", (state, changes) -> {
+            var cluster = cluster(state);
+            var updated =
+                    cluster.toBuilder().setSpecChangedAfter(cluster.getMeta().getVersion());
+            updated.getSpecBuilder().setAutolock(true);
+            lock(updated, cluster, false);
+            return changes.update(updated.build());
+        });
+    }
+
     /**
      * Returns false if the root has changed meanwhile: the effect of the new spec on the root must be computed again.
      */
@@ -76,8 +88,9 @@ public final class Clusters {
             if (wanted.isPresent() && !cluster.getRootCa().equals(read.getRootCa())) {
                 return false;
             }
-            var updated =
-                    cluster.toBuilder().setSpecChangedAfter(cluster.getMeta().getVersion());
+            var updated = cluster.toBuilder()
+                    .setSpec(ClusterSettings.inForce(cluster))
+                    .setSpecChangedAfter(cluster.getMeta().getVersion());
             wanted.ifPresent(next -> updated.setSpec(next.getSpec()).setRootCa(next.getRootCa()));
             lock(updated, cluster, request.getRotateUnlockKey());
             if (request.getRotateWorkerToken()) {
@@ -104,7 +117,8 @@ public final class Clusters {
     }
 
     /**
-     * The key-encryption key exists only while autolock is on. A new one also needs a new data key: the current data
+     * The key-encryption key exists only while autolock is on. It is made only for a request that turns autolock on or
+     * asks for a rotation, because only the sender of such a request reads the new key. A new one also needs a new data key: the current data
      * key was stored on disks under a key that is no longer valid.
      */
     private void lock(Cluster.Builder updated, Cluster stored, boolean rotate) {

@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
+import dev.muster.manager.settings.ClusterSettings;
 
 /** Objects as they may be shown: without secrets' data, registry credentials and keys. Pure. */
 final class Redaction {
@@ -38,6 +39,7 @@ final class Redaction {
 
     static Cluster shown(Cluster cluster) {
         var shown = cluster.toBuilder()
+                .setSpec(ClusterSettings.inForce(cluster))
                 .clearActiveDataKey()
                 .clearDataKeyRotation()
                 .clearUnlockKey()

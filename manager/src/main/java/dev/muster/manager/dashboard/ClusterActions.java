@@ -7,6 +7,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.ExternalCa;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
+import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.Kind;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
@@ -17,6 +18,7 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
+import dev.muster.manager.dashboard.page.JteunlockKeyGenerated;
 import dev.muster.manager.dashboard.view.ClusterSettingsView;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.SyntaxFailure;
@@ -102,7 +104,7 @@ final class ClusterActions {
                 "The root certificate is being replaced. This page shows when all nodes have new certificates.");
     }
 
-    private Done settings(Form form) {
+    private Outcome settings(Form form) {
         ClusterSpec before = cluster().getCluster().getSpec();
         ClusterSpec.Builder spec = before.toBuilder()
                 .setTaskHistoryLimit(integer(form, "history"))
@@ -118,16 +120,16 @@ final class ClusterActions {
                 .filter(url -> !url.isEmpty())
                 .forEach(url -> spec.addExternalCas(authority(before, url)));
         Cluster after = update(form, UpdateClusterRequest.newBuilder().setSpec(spec));
+        if (after.getSpec().getAutolock() && !before.getAutolock()) {
+            String key = control.get()
+                    .clusters()
+                    .unlockKey(GetUnlockKeyRequest.getDefaultInstance())
+                    .getUnlockKey();
+            return new Part(Pages.write(out -> JteunlockKeyGenerated.render(out, null, key)));
+        }
         var back = new TreeMap<>(ClusterSettingsView.of(before).fields());
         back.put("version", Long.toString(after.getMeta().getVersion()));
-        boolean locked = after.getSpec().getAutolock() && !before.getAutolock();
-        return new Done(
-                locked
-                        ? "Managers are locked from now on. Run muster swarm unlock-key on one, and keep the key."
-                        : "The settings are changed.",
-                "Undo",
-                "/do/settings",
-                back);
+        return new Done("The settings are changed.", "Undo", "/do/settings", back);
     }
 
     /** An authority that is already configured keeps its other settings. */

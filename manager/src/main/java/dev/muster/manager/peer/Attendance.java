@@ -77,7 +77,7 @@ final class Attendance {
         var names = new TreeSet<String>();
         silent.forEach(member -> names.add(name(state, member)));
         boolean locked = state.cluster()
-                .filter(cluster -> cluster.getSpec().getAutolock())
+                .filter(cluster -> !cluster.getUnlockKey().isEmpty())
                 .isPresent();
         int needed = Math.max(1, silent.size() - (all - 1) / 2);
         return silent.size() + " of " + all + " managers do not answer: " + String.join(", ", names)

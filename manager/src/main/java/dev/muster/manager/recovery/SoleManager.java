@@ -9,6 +9,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
@@ -48,17 +49,15 @@ public final class SoleManager {
     /**
      * The state to go on with.
      *
-     * @param settings the changes to the cluster's settings; other settings stay
+     * @param settings the changes to the cluster's settings; other settings stay, and so does the lock
      * @throws IllegalStateException if the state has no cluster object
      */
     public static ClusterState of(ClusterState state, Survivor survivor, ClusterSpec settings, Instant now) {
         var cluster = state.cluster()
                 .orElseThrow(() -> new IllegalStateException("there is no cluster in the state that was found"));
         var changes = new ChangeSetBuilder(now, ORIGIN);
-        changes.update(cluster.toBuilder()
-                .setEpoch(nextEpoch(state.epoch(), now))
-                .mergeSpec(settings)
-                .build());
+        var next = cluster.toBuilder().setEpoch(nextEpoch(state.epoch(), now)).mergeSpec(settings);
+        changes.update(next.setSpec(ClusterSettings.inForce(next.build())).build());
         for (var node : state.nodes().values()) {
             if (!node.getId().equals(survivor.nodeId()) && isManager(node)) {
                 changes.update(asWorker(node, now));

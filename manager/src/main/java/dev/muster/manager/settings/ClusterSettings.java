@@ -23,6 +23,16 @@ public final class ClusterSettings {
 
     private ClusterSettings() {}
 
+    /**
+     * The cluster's settings as they are in force. Managers are locked only if there is an unlock key: a stored spec
+     * may say "autolock" without one. Clients send back what they read, so they must read that it is off.
+     */
+    public static ClusterSpec inForce(Cluster cluster) {
+        return cluster.getSpec().toBuilder()
+                .setAutolock(!cluster.getUnlockKey().isEmpty())
+                .build();
+    }
+
     /** How often agents say that they are alive, give or take some jitter. */
     public static Duration heartbeatPeriod(ClusterSpec spec) {
         return Durations.positive(spec.getHeartbeatPeriod(), HEARTBEAT_PERIOD);

@@ -145,9 +145,22 @@ class ManagersTest {
 
         var self = new ManagerRecovery.Self(third.id(), third.identity().clusterId(), "m3", "127.0.0.1");
         ManagerRecovery.force(
-                third.config(), self, third.manager().keys(), ClusterSpec.getDefaultInstance(), TestNodes.SOURCES);
+                third.config(),
+                self,
+                third.manager().keys(),
+                ClusterSpec.newBuilder().setAutolock(true).build(),
+                TestNodes.SOURCES);
         var alone = managers.restart(third, third.config(), TestNodes::fail);
         alone.manager().awaitLeading();
+        assertThat(alone.manager()
+                        .states()
+                        .current()
+                        .cluster()
+                        .orElseThrow()
+                        .getSpec()
+                        .getAutolock())
+                .as("a recovery has no key to lock with")
+                .isFalse();
         assertThat(configs(alone)).containsExactly("before");
         createConfig(alone, "after");
         assertThat(node(alone, first.id()).getRole()).isEqualTo(NodeRole.ROLE_WORKER);

@@ -343,6 +343,46 @@ class ClusterObjectsTest {
         assertThat(fixture.state().cluster().orElseThrow().getUnlockKey()).isEmpty();
     }
 
+    private void storeAutolockWithoutAKey() {
+        var cluster = fixture.state().cluster().orElseThrow().toBuilder();
+        cluster.getSpecBuilder().setAutolock(true);
+        fixture.change(changes -> changes.update(cluster.build()));
+    }
+
+    @Test
+    void autolockWithoutAKeyIsShownAsOffAndNoOtherChangeMakesAKey() {
+        storeAutolockWithoutAKey();
+        var shown =
+                control.clusters().get(GetClusterRequest.getDefaultInstance()).getCluster();
+        assertThat(shown.getSpec().getAutolock()).isFalse();
+        assertThatThrownBy(this::rotateUnlockKey).hasMessage("cannot rotate because autolock is not turned on");
+        update(shown.getSpec().toBuilder().setTaskHistoryLimit(3));
+        assertThat(unlockKey()).isEmpty();
+
+        storeAutolockWithoutAKey();
+        control.clusters()
+                .update(UpdateClusterRequest.newBuilder()
+                        .setVersion(fixture.state()
+                                .cluster()
+                                .orElseThrow()
+                                .getMeta()
+                                .getVersion())
+                        .setRotateWorkerToken(true)
+                        .build());
+        assertThat(unlockKey()).isEmpty();
+    }
+
+    @Test
+    void lockingAfterARecoveryMakesAKeyOnce() {
+        control.clusters().lock();
+        var key = unlockKey();
+        assertThat(key).startsWith("SWMKEY-1-");
+        assertThat(fixture.state().cluster().orElseThrow().getSpec().getAutolock())
+                .isTrue();
+        control.clusters().lock();
+        assertThat(unlockKey()).isEqualTo(key);
+    }
+
     private String unlockKey() {
         return control.clusters()
                 .unlockKey(GetUnlockKeyRequest.getDefaultInstance())

@@ -31,6 +31,7 @@ import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageBook;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
+import dev.muster.pki.UnlockKey;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -250,6 +251,16 @@ class ObjectActionsTest {
         form.put("version", cluster("", "").get("version"));
         form.put("expiry", "soon");
         assertThatThrownBy(() -> post("settings", form)).hasMessageContaining("invalid duration");
+    }
+
+    @Test
+    void lockingTheManagersShowsTheKey() {
+        var form = new HashMap<>(cluster("autolock", "1"));
+        form.putAll(Map.of("history", "5", "heartbeat", "5s", "expiry", "720h", "interval", "5000"));
+        form.putAll(Map.of("snapshots", "1", "authorities", ""));
+        String shown = post("settings", form);
+        assertThat(shown).contains(new UnlockKey(state().cluster().orElseThrow().getUnlockKey()).text());
+        assertThat(look("/health")).doesNotContain("SWMKEY");
     }
 
     @Test

@@ -58,7 +58,6 @@ final class SwarmInit {
     /** Refuses flags that cannot apply, because an existing cluster keeps the settings that it was created with. */
     private static void refuseWhatStays(Arguments flags) {
         for (String flag : List.of(
-                "autolock",
                 "availability",
                 "data-path-port",
                 "default-addr-pool",
@@ -105,12 +104,15 @@ final class SwarmInit {
                     failure.getMessage() + (ambiguous && !says ? " - specify one with --advertise-addr" : ""));
         }
         invocation.print("Swarm initialized: current node (" + response.getNodeId() + ") is now a manager.\n");
-        String token = SwarmCommands.cluster(invocation).getWorkerToken();
-        invocation.print(SwarmCommands.joinText("worker", token, SwarmCommands.managerAddress(invocation)) + "\n");
-        invocation.print(
-                "To add a manager to this swarm, run 'muster swarm join-token manager' and follow the instructions.\n");
-        if (flags.is("autolock")) {
-            SwarmLock.show(invocation);
+        try {
+            String token = SwarmCommands.cluster(invocation).getWorkerToken();
+            invocation.print(SwarmCommands.joinText("worker", token, SwarmCommands.managerAddress(invocation)) + "\n");
+            invocation.print(
+                    "To add a manager to this swarm, run 'muster swarm join-token manager' and follow the instructions.\n");
+        } finally {
+            if (flags.is("autolock")) {
+                SwarmLock.show(invocation);
+            }
         }
         return 0;
     }

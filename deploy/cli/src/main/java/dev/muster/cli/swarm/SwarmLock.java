@@ -15,6 +15,8 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.SilentManagers;
+import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.cli.transport.UnreachableFailure;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -58,7 +60,7 @@ final class SwarmLock {
             }
             sayWhoHasTheOldKey(invocation);
         }
-        String key = read(invocation);
+        String key = invocation.is("rotate") ? readNew(invocation) : read(invocation);
         if (key.isEmpty()) {
             throw new CommandFailure("no unlock key is set");
         }
@@ -93,9 +95,18 @@ final class SwarmLock {
         }
     }
 
-    /** Prints the current key, with instructions. */
+    /** Prints the key that was just made, with instructions. */
     static void show(Invocation invocation) {
-        invocation.print(text(read(invocation)));
+        invocation.print(text(readNew(invocation)));
+    }
+
+    private static String readNew(Invocation invocation) {
+        try {
+            return read(invocation);
+        } catch (DaemonFailure | UnreachableFailure failure) {
+            throw new CommandFailure("managers are locked with a new key, but it could not be read: "
+                    + failure.getMessage() + "\nRun 'muster swarm unlock-key' before any manager restarts.");
+        }
     }
 
     private static String read(Invocation invocation) {

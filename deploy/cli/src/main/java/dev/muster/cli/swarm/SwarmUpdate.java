@@ -27,6 +27,9 @@ final class SwarmUpdate {
         if (lockedNow) {
             invocation.print("");
             SwarmLock.show(invocation);
+        } else if (invocation.is("autolock")) {
+            // An earlier attempt may have locked them without getting its answer.
+            invocation.console().warn("Managers were already locked. 'muster swarm unlock-key' shows the key.");
         }
         return 0;
     }

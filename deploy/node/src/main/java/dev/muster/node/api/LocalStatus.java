@@ -9,6 +9,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.RootRotation;
 import dev.muster.api.VersionResponse;
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.node.docker.DockerFrame;
 import dev.muster.node.host.DiskWarnings;
@@ -121,7 +122,7 @@ final class LocalStatus {
     private static Cluster shown(Cluster cluster) {
         var shown = Cluster.newBuilder()
                 .setId(cluster.getId())
-                .setSpec(cluster.getSpec().toBuilder().clearSigningCaKeyPem())
+                .setSpec(ClusterSettings.inForce(cluster).toBuilder().clearSigningCaKeyPem())
                 .addAllDefaultAddressPools(cluster.getDefaultAddressPoolsList())
                 .setSubnetSize(cluster.getSubnetSize())
                 .setDataPathPort(cluster.getDataPathPort());

@@ -64,18 +64,37 @@ final class NodeControl {
         this.remote = remote;
     }
 
-    InitResponse init(InitRequest request) {
-        Member member = request.getForceNewCluster()
-                ? change(RESUME_BOUND, () -> part.force(request))
-                : change(
-                        Duration.ZERO,
-                        () -> part.enter(members -> members.found(
-                                membership(
-                                        request.getListenAddress(),
-                                        request.getAdvertiseAddress(),
-                                        request.getDataPathAddress()),
-                                request)));
+    InitResponse init(InitRequest given) {
+        boolean autolock = given.getAutolock() || given.getSpec().getAutolock();
+        var request = given.toBuilder()
+                .setSpec(given.getSpec().toBuilder().setAutolock(autolock))
+                .build();
+        Member member = change(
+                request.getForceNewCluster() ? RESUME_BOUND : Duration.ZERO,
+                () -> request.getForceNewCluster() ? force(request) : found(request));
         return InitResponse.newBuilder().setNodeId(member.identity().nodeId()).build();
+    }
+
+    private Member found(InitRequest request) {
+        return part.enter(members -> members.found(
+                membership(request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress()),
+                request));
+    }
+
+    /** Locks the managers last: a recovery that fails must not leave the only state behind a key that nobody has seen. */
+    private Member force(InitRequest request) {
+        Member forced = part.force(request);
+        if (request.getSpec().getAutolock()) {
+            try {
+                part.control().clusters().lock();
+            } catch (ControlFailure e) {
+                throw new ControlFailure(
+                        e.code(),
+                        "the new cluster runs, but locking it failed: " + e.getMessage()
+                                + ". Run 'swarm update --autolock', then 'swarm unlock-key'");
+            }
+        }
+        return forced;
     }
 
     private Membership membership(String listen, String advertise, String dataPath) {

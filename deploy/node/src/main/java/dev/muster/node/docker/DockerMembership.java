@@ -60,11 +60,8 @@ public final class DockerMembership {
     }
 
     private void init(Exchange exchange) throws IOException {
-        var request = new DockerRequest(exchange).body(MembershipForms.INIT).toBuilder();
-        if (request.getAutolock()) {
-            request.getSpecBuilder().setAutolock(true);
-        }
-        String node = ask(init, request.build()).getNodeId();
+        String node = ask(init, new DockerRequest(exchange).body(MembershipForms.INIT))
+                .getNodeId();
         exchange.respond(200, "application/json", JSON.writeValueAsBytes(node));
     }
 

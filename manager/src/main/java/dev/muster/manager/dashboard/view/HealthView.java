@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Cluster;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
+import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
@@ -46,8 +47,8 @@ public record HealthView(
                 say(state),
                 managers,
                 certificates(moment, cluster),
-                facts(cluster, ClusterSettingsView.of(cluster.getSpec())),
-                ClusterSettingsView.of(cluster.getSpec()),
+                facts(cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
+                ClusterSettingsView.of(ClusterSettings.inForce(cluster)),
                 Map.of("version", Long.toString(cluster.getMeta().getVersion())));
     }
 
@@ -133,7 +134,7 @@ public record HealthView(
                 new ServiceView.Fact("feature level", Integer.toString(cluster.getFeatureLevel())),
                 new ServiceView.Fact(
                         "managers locked",
-                        cluster.getSpec().getAutolock() ? "yes: after a restart a manager needs the unlock key" : "no"),
+                        settings.autolock() ? "yes: after a restart a manager needs the unlock key" : "no"),
                 new ServiceView.Fact("history", settings.history() + " ended tasks of each slot"),
                 new ServiceView.Fact("nodes report", "every " + settings.heartbeat()),
                 new ServiceView.Fact("certificates", "of nodes are valid for " + settings.expiry()),
