@@ -73,6 +73,16 @@ class SwarmLockTest {
     }
 
     @Test
+    void aForcedClusterTakesAddressPoolsOnlyOnANodeThatIsInNoSwarm() {
+        aCluster("");
+        daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
+        String line = "swarm init --force-new-cluster --default-addr-pool 10.9.0.0/16";
+        assertThat(Run.of(daemon, line).status()).isZero();
+        daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_ACTIVE", NodeInfoResponse.class));
+        assertThat(Run.of(daemon, line).err()).contains("the cluster keeps its current settings");
+    }
+
+    @Test
     void updateChangesWhatIsSaidAndLeavesTheRest() {
         aCluster("task_history_limit: 9 snapshot_interval: 50");
         assertThat(Run.of(

@@ -3,7 +3,9 @@ package dev.muster.cli.swarm;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.InitRequest;
 import dev.muster.api.InitResponse;
+import dev.muster.api.LocalNodeState;
 import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeInfoRequest;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Arguments;
@@ -56,18 +58,23 @@ final class SwarmInit {
     }
 
     /** Refuses flags that cannot apply, because an existing cluster keeps the settings that it was created with. */
-    private static void refuseWhatStays(Arguments flags) {
+    private static void refuseWhatStays(Invocation invocation) {
         for (String flag : List.of(
                 "availability",
                 "data-path-port",
                 "default-addr-pool",
                 "default-addr-pool-mask-length",
                 "external-ca")) {
-            if (flags.has(flag)) {
+            if (invocation.arguments().has(flag) && inSwarm(invocation)) {
                 throw new CommandFailure("--" + flag + " cannot be given with --force-new-cluster: the cluster keeps"
                         + " its current settings");
             }
         }
+    }
+
+    private static boolean inSwarm(Invocation invocation) {
+        var info = invocation.daemon().call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
+        return info.getState() != LocalNodeState.LOCAL_INACTIVE;
     }
 
     static int run(Invocation invocation) {
@@ -78,7 +85,7 @@ final class SwarmInit {
         }
         boolean force = flags.is("force-new-cluster");
         if (force) {
-            refuseWhatStays(flags);
+            refuseWhatStays(invocation);
         }
         InitRequest request = InitRequest.newBuilder()
                 .setForceNewCluster(force)

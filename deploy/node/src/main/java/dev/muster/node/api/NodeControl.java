@@ -71,7 +71,7 @@ final class NodeControl {
                 .build();
         Member member = change(
                 request.getForceNewCluster() ? RESUME_BOUND : Duration.ZERO,
-                () -> request.getForceNewCluster() ? force(request) : found(request));
+                () -> request.getForceNewCluster() && !part.isFresh() ? force(request) : found(request));
         return InitResponse.newBuilder().setNodeId(member.identity().nodeId()).build();
     }
 

@@ -96,7 +96,8 @@ public final class ClusterPart implements AutoCloseable {
         host.worker().events().passTo(events::add);
         changing.lock();
         try {
-            if (files.exist()) {
+            // A request may have come first, because the API listens already.
+            if (member == null && files.exist()) {
                 takeUp(LocalManager.keys(host, Optional.empty()), LocalManager.OWN_LOG);
             }
         } catch (ManagerLocked e) {
@@ -142,8 +143,13 @@ public final class ClusterPart implements AutoCloseable {
         }
     }
 
+    /** Whether this host is in no cluster, and has no manager's state that a new cluster would replace. */
+    public boolean isFresh() {
+        return state == LocalNodeState.LOCAL_INACTIVE && !files.exist() && !LocalManager.hasKeys(host);
+    }
+
     public void requireNone() {
-        if (member != null || state != LocalNodeState.LOCAL_INACTIVE) {
+        if (member != null || state != LocalNodeState.LOCAL_INACTIVE || files.exist()) {
             throw ControlFailure.unavailable(SwarmMessages.MEMBER_ALREADY);
         }
     }

@@ -86,10 +86,14 @@ final class LocalManager implements RoleKeeper.Manager, AutoCloseable {
      * @throws dev.muster.manager.ManagerLocked if the keys are locked and the unlock key is missing or wrong
      */
     static Optional<ManagerKeys> keys(Host host, Optional<UnlockKey> unlockKey) {
-        return ManagerKeys.exist(directory(host))
+        return hasKeys(host)
                 ? Optional.of(ManagerKeys.open(
                         directory(host), unlockKey, host.sources().secureRandom()))
                 : Optional.empty();
+    }
+
+    static boolean hasKeys(Host host) {
+        return ManagerKeys.exist(directory(host));
     }
 
     /** Deletes the manager's log and keys from this host. The directory stays if it is a separate disk. */
