@@ -56,7 +56,8 @@ public final class NewCluster {
      * @param dataPathPort UDP port of VXLAN; 0: the default
      * @param availability the availability of the first manager, which runs tasks too
      * @param dataPathAddress where VXLAN reaches the first manager
-     * @param description the first manager's host, as far as it is known now; its agent reports the rest
+     * @param description the first manager's host. The node is ready at once, and requests are checked against this
+     *     before its agent has registered
      */
     public record Request(
             ClusterSpec spec,

@@ -2,7 +2,6 @@ package dev.muster.node.member;
 
 import dev.muster.api.InitRequest;
 import dev.muster.api.JoinRequest;
-import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeRole;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
@@ -47,9 +46,7 @@ public final class MemberFactory {
                             request.getDataPathPort(),
                             request.getAvailability(),
                             membership.dataPathAddress(),
-                            NodeDescription.newBuilder()
-                                    .setHostname(host.facts().hostname())
-                                    .build()),
+                            host.worker().description()),
                     host.sources());
             TlsContexts tls = tls(cluster.identity());
             LocalManager manager = manager(membership, tls);
