@@ -44,6 +44,10 @@ public final class ClusterSpecCheck {
         if (wanted.getKeepOldSnapshots() < 0 || wanted.getKeepOldSnapshots() > MOST_OLD_SNAPSHOTS) {
             throw ControlFailure.invalid("invalid number of old snapshots to keep: at most " + MOST_OLD_SNAPSHOTS);
         }
+        if (Long.compareUnsigned(wanted.getLogEntriesForSlowFollowers(), MOST_SNAPSHOT_ENTRIES) > 0) {
+            throw ControlFailure.invalid(
+                    "invalid number of log entries for slow followers: at most " + MOST_SNAPSHOT_ENTRIES);
+        }
         ServiceSpecCheck.log(wanted.getLogDriver());
     }
 

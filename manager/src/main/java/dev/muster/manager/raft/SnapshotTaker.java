@@ -86,16 +86,25 @@ final class SnapshotTaker {
      * Begins to write a snapshot, if it is time for one. If another is being written, this one follows it.
      *
      * @param needed whether a follower needs the log up to an index, although there is a snapshot
-     * @return the index of a snapshot before which the log may be purged from now on
+     * @return an index, not after the newest snapshot, before which the log may be purged from now on
      */
     synchronized OptionalLong next(ClusterState state, TermIndex at, LongPredicate needed) {
         offered = new Offer(state, at);
         beginIfDue(false);
-        if (newest > reported && !(newest - reported < MOST_KEPT && disk.ample() && needed.test(newest))) {
-            reported = newest;
-            return OptionalLong.of(newest);
+        long end = newest - keptForSlowFollowers(state);
+        if (end > reported && !(end - reported < MOST_KEPT && disk.ample() && needed.test(end))) {
+            reported = end;
+            return OptionalLong.of(end);
         }
         return OptionalLong.empty();
+    }
+
+    /** How many entries before the newest snapshot stay in the log. None stay if the disk is short of room. */
+    private long keptForSlowFollowers(ClusterState state) {
+        long wanted = state.cluster()
+                .map(cluster -> cluster.getSpec().getLogEntriesForSlowFollowers())
+                .orElse(0L);
+        return wanted > 0 && disk.ample() ? wanted : 0;
     }
 
     /**

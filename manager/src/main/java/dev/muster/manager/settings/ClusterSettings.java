@@ -4,6 +4,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The settings in the cluster's spec, with swarm's defaults for those that are not set. Pure. */
 public final class ClusterSettings {
@@ -19,7 +20,13 @@ public final class ClusterSettings {
     /** Log entries between two snapshots. */
     public static final long SNAPSHOT_INTERVAL = 10_000;
 
+    /** Swarm's default. With the default interval of snapshots, the log keeps more than this anyway. */
+    public static final long ENTRIES_FOR_SLOW_FOLLOWERS = 500;
+
     public static final String ADDRESS_POOL = "10.0.0.0/8";
+
+    private static final int ELECTION_TICK = 10;
+    private static final int HEARTBEAT_TICK = 1;
 
     private ClusterSettings() {}
 
@@ -46,5 +53,21 @@ public final class ClusterSettings {
     /** UDP port of VXLAN, the same on every node. */
     public static int dataPathPort(Cluster cluster) {
         return cluster.getDataPathPort() == 0 ? DATA_PATH_PORT : cluster.getDataPathPort();
+    }
+
+    public static int electionTick(ClusterSpec spec) {
+        return spec.getElectionTick() == 0 ? ELECTION_TICK : spec.getElectionTick();
+    }
+
+    public static int heartbeatTick(ClusterSpec spec) {
+        return spec.getHeartbeatTick() == 0 ? HEARTBEAT_TICK : spec.getHeartbeatTick();
+    }
+
+    /** Names the settings that are stored but have no effect; empty if there are none. */
+    public static Optional<String> warning(ClusterSpec spec) {
+        return electionTick(spec) == ELECTION_TICK && heartbeatTick(spec) == HEARTBEAT_TICK
+                ? Optional.empty()
+                : Optional.of(
+                        "the cluster's ElectionTick and HeartbeatTick have no effect: managers use fixed timeouts");
     }
 }

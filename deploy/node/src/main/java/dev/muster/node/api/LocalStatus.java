@@ -111,6 +111,7 @@ final class LocalStatus {
      * loaded it yet.
      */
     private static void addCluster(NodeInfoResponse.Builder answer, ClusterState state) {
+        state.cluster().map(Cluster::getSpec).flatMap(ClusterSettings::warning).ifPresent(answer::addWarnings);
         answer.setCluster(state.cluster().map(LocalStatus::shown).orElseGet(Cluster::getDefaultInstance))
                 .setNodes(state.nodes().size())
                 .setManagers((int) state.nodes().values().stream()

@@ -1,6 +1,5 @@
 package dev.muster.manager.http.form;
 
-import com.fasterxml.jackson.databind.node.LongNode;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.Durations;
@@ -37,12 +36,11 @@ public final class ClusterForms {
             .some("Options")
             .always("CACert", "ca_certificate_pem");
 
-    /** Users cannot configure Raft's ticks in Muster. */
     private static final Form<ClusterSpec> RAFT = part().always("SnapshotInterval")
             .always("KeepOldSnapshots")
-            .fixed("LogEntriesForSlowFollowers", LongNode.valueOf(500))
-            .fixed("ElectionTick", LongNode.valueOf(10))
-            .fixed("HeartbeatTick", LongNode.valueOf(1));
+            .always("LogEntriesForSlowFollowers")
+            .always("ElectionTick")
+            .always("HeartbeatTick");
 
     private static final Form<ClusterSpec> CA = part().always("NodeCertExpiry")
             .some("ExternalCAs", "external_cas", EXTERNAL_CA)
@@ -75,6 +73,11 @@ public final class ClusterForms {
         if (spec.getSnapshotInterval() == 0) {
             shown.setSnapshotInterval(ClusterSettings.SNAPSHOT_INTERVAL);
         }
-        return shown.build();
+        if (spec.getLogEntriesForSlowFollowers() == 0) {
+            shown.setLogEntriesForSlowFollowers(ClusterSettings.ENTRIES_FOR_SLOW_FOLLOWERS);
+        }
+        return shown.setElectionTick(ClusterSettings.electionTick(spec))
+                .setHeartbeatTick(ClusterSettings.heartbeatTick(spec))
+                .build();
     }
 }

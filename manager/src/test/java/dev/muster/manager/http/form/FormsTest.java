@@ -15,6 +15,7 @@ import dev.muster.api.NodeSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.ServiceSpec;
 import dev.muster.http.HttpFailure;
+import dev.muster.manager.settings.ClusterSettings;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;
@@ -39,6 +40,9 @@ class FormsTest {
             "muster.v1.ReplicatedJobMode.total_completions",
             "muster.v1.ClusterSpec.task_history_limit",
             "muster.v1.ClusterSpec.snapshot_interval",
+            "muster.v1.ClusterSpec.log_entries_for_slow_followers",
+            "muster.v1.ClusterSpec.election_tick",
+            "muster.v1.ClusterSpec.heartbeat_tick",
             "muster.v1.ClusterSpec.heartbeat_period",
             "muster.v1.ClusterSpec.node_cert_expiry");
 
@@ -128,6 +132,20 @@ class FormsTest {
                         HttpFailure.class,
                         failure -> assertThat(failure.status()).isEqualTo(400))
                 .hasMessage(message);
+    }
+
+    @Test
+    void raftSettingsAreShownAsTheyWereSentAndThoseWithoutEffectAreNamed() throws JsonProcessingException {
+        var spec = ClusterForms.CLUSTER.read(
+                json("{'Raft':{'ElectionTick':20,'HeartbeatTick':2,'LogEntriesForSlowFollowers':1000}}"), "");
+        assertThat(ClusterForms.CLUSTER.write(spec).get("Raft").toString())
+                .endsWith("\"LogEntriesForSlowFollowers\":1000,\"ElectionTick\":20,\"HeartbeatTick\":2}");
+        assertThat(ClusterSettings.warning(spec)).isPresent();
+        assertThat(ClusterSettings.warning(spec.toBuilder()
+                        .setElectionTick(10)
+                        .clearHeartbeatTick()
+                        .build()))
+                .isEmpty();
     }
 
     @Test

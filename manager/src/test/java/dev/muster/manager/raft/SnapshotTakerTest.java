@@ -1,0 +1,45 @@
+package dev.muster.manager.raft;
+
+import static dev.muster.manager.raft.TestManagers.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.muster.api.Cluster;
+import dev.muster.manager.state.ChangeSetBuilder;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How much of the log stays when a snapshot is written. */
+@Timeout(120)
+class SnapshotTakerTest {
+    private static final int KEPT = 30;
+
+    @Test
+    void theEntriesForSlowFollowersStayInTheLog(@TempDir Path directory) {
+        assumeTrue(DiskRoom.of(directory).ample(), "the log is kept only while a GB is free");
+        try (var managers = new TestManagers(directory, 5)) {
+            var raft = managers.startLeading("n1").raft();
+            var cluster = Cluster.newBuilder().setId(TestManagers.CLUSTER);
+            cluster.getSpecBuilder()
+                    .setLogEntriesForSlowFollowers(KEPT)
+                    .getAnnotationsBuilder()
+                    .setName("default");
+            assertThat(raft.propose(new ChangeSetBuilder(TestManagers.AT, "test")
+                                    .create(cluster.build())
+                                    .build())
+                            .accepted())
+                    .isTrue();
+
+            // About ten of these fill a segment, and only whole segments are purged.
+            await("the log is purged", () -> {
+                raft.propose(TestManagers.create(
+                        "c" + raft.log().storedIndex(), raft.log().storedIndex() < 15 ? 400_000 : 1));
+                return raft.log().firstIndex() > 0;
+            });
+
+            assertThat(raft.log().storedIndex() - raft.log().firstIndex()).isGreaterThanOrEqualTo(KEPT - 1);
+        }
+    }
+}
