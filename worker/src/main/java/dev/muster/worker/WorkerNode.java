@@ -180,6 +180,11 @@ public final class WorkerNode implements AutoCloseable {
         agent.disconnect();
     }
 
+    /** Likewise, and the managers keep this node's tasks while its daemon restarts. */
+    public synchronized void disconnectForRestart() {
+        agent.disconnectForRestart();
+    }
+
     /**
      * Leaves the cluster: containers are stopped and removed, and so are networks, secrets and all stored cluster
      * state; volumes, images and stand-alone containers stay. Afterwards the node can join a cluster again.

@@ -113,6 +113,9 @@ public final class MusterdMain {
         LOG.log(System.Logger.Level.INFO, down ? "stopping with all containers" : "stopping; containers keep running");
         api.close();
         try {
+            if (!down) {
+                host.worker().disconnectForRestart();
+            }
             part.close();
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "the connection to the cluster did not close cleanly", e);

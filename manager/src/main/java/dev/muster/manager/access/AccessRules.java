@@ -85,6 +85,7 @@ public final class AccessRules {
                 Rule.ANY_NODE,
                 DispatcherGrpc.getSessionMethod(),
                 DispatcherGrpc.getHeartbeatMethod(),
+                DispatcherGrpc.getAnnounceRestartMethod(),
                 DispatcherGrpc.getAttachContainersMethod(),
                 DispatcherGrpc.getAssignmentsMethod(),
                 DispatcherGrpc.getUpdateTaskStatusMethod(),

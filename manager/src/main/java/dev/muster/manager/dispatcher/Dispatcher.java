@@ -264,6 +264,10 @@ final class Dispatcher implements AutoCloseable {
         return ContainerClaims.answers(states.current(), nodeId, wanted);
     }
 
+    void announceRestart(String nodeId) {
+        require(nodeReports.restarts(nodeId).orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
+    }
+
     /** Ends all sessions: agents look for the leader. */
     @Override
     public void close() {

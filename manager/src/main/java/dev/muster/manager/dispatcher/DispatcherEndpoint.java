@@ -2,6 +2,8 @@ package dev.muster.manager.dispatcher;
 
 import static java.lang.System.Logger.Level.ERROR;
 
+import dev.muster.api.AnnounceRestartRequest;
+import dev.muster.api.AnnounceRestartResponse;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.AttachContainersRequest;
@@ -120,6 +122,14 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
             return HeartbeatResponse.newBuilder()
                     .setPeriod(Durations.of(period))
                     .build();
+        });
+    }
+
+    @Override
+    public void announceRestart(AnnounceRestartRequest request, StreamObserver<AnnounceRestartResponse> observer) {
+        answer("AnnounceRestart", observer, (dispatcher, nodeId) -> {
+            dispatcher.announceRestart(nodeId);
+            return AnnounceRestartResponse.getDefaultInstance();
         });
     }
 

@@ -54,6 +54,18 @@ final class Heartbeats {
         put(nodeId, within, false);
     }
 
+    /** Gives a silent node more time, unless it has been heard meanwhile. */
+    void expectUnlessHeard(String nodeId, Duration within) {
+        lock.lock();
+        try {
+            if (!lives.containsKey(nodeId)) {
+                expect(nodeId, within);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** The node has registered or sent a heartbeat. The next heartbeat is due within the given time. */
     void beat(String nodeId, Duration timeToLive) {
         put(nodeId, timeToLive, true);

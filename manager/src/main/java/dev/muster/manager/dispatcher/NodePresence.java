@@ -6,6 +6,7 @@ import dev.muster.api.NodeState;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -14,7 +15,8 @@ import java.util.function.LongSupplier;
 /**
  * Tracks which nodes are present during one leadership, and writes that into the state: a node is unknown until its
  * agent has registered, disconnected while it has no session, and down when it was silent for too long. Only a node
- * that is down loses its tasks. Any thread; methods that write block.
+ * that is down loses its tasks. A daemon that has announced a restart may be silent for longer, also under the next
+ * leader, because the announcement is in the state. Any thread; methods that write block.
  */
 final class NodePresence {
     private static final System.Logger LOG = System.getLogger(NodePresence.class.getName());
@@ -35,6 +37,10 @@ final class NodePresence {
     static final String ABSENT_MESSAGE = "node is currently trying to find new manager";
     static final String SILENT_MESSAGE = "heartbeat failure";
     static final String NEVER_HEARD_MESSAGE = "heartbeat failure for node in \"unknown\" state";
+    static final String NOT_BACK_MESSAGE = "its daemon was stopped and has not come back";
+
+    /** How often a node that has announced a restart is checked: it may be drained meanwhile. */
+    private static final Duration RESTART_CHECK = Duration.ofSeconds(5);
 
     private final NodeReports reports;
     private final Heartbeats heartbeats;
@@ -88,7 +94,9 @@ final class NodePresence {
                 unheard,
                 NodeState.NODE_UNKNOWN,
                 UNKNOWN_MESSAGE,
-                node -> node.getStatus().getState() != NodeState.NODE_DOWN && !heartbeats.registered(node.getId()));
+                node -> node.getStatus().getState() != NodeState.NODE_DOWN
+                        && !heartbeats.registered(node.getId())
+                        && !reports.announced(node.getId()));
     }
 
     /**
@@ -107,23 +115,31 @@ final class NodePresence {
     }
 
     private void writeOff(Consumer<String> silent) {
-        var nodes = new TreeMap<Boolean, List<String>>();
+        var nodes = new TreeMap<String, List<String>>();
         for (var node : heartbeats.takeSilent()) {
-            nodes.computeIfAbsent(node.registered(), _ -> new ArrayList<>()).add(node.nodeId());
+            var grace = reports.graceLeft(node.nodeId());
+            if (grace.isPresent()) {
+                heartbeats.expectUnlessHeard(node.nodeId(), Collections.min(List.of(grace.get(), RESTART_CHECK)));
+                continue;
+            }
+            nodes.computeIfAbsent(message(node), _ -> new ArrayList<>()).add(node.nodeId());
             visits.forget(node.nodeId());
             silent.accept(node.nodeId());
             LOG.log(INFO, "node {0} is silent", node.nodeId());
         }
-        nodes.forEach((registered, nodeIds) -> {
-            var failed = reports.move(
-                    nodeIds,
-                    NodeState.NODE_DOWN,
-                    registered ? SILENT_MESSAGE : NEVER_HEARD_MESSAGE,
-                    node -> !heartbeats.alive(node.getId()));
+        nodes.forEach((message, nodeIds) -> {
+            var failed = reports.move(nodeIds, NodeState.NODE_DOWN, message, node -> !heartbeats.alive(node.getId()));
             failed.stream()
                     .filter(nodeId -> !heartbeats.alive(nodeId))
                     .forEach(nodeId -> heartbeats.expect(nodeId, RETRY));
         });
+    }
+
+    private String message(Heartbeats.Silent node) {
+        if (reports.announced(node.nodeId())) {
+            return NOT_BACK_MESSAGE;
+        }
+        return node.registered() ? SILENT_MESSAGE : NEVER_HEARD_MESSAGE;
     }
 
     /** How long to sleep after a pass: until the next node's deadline, but never for long. */

@@ -8,11 +8,15 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +31,14 @@ final class NodeReports {
 
     /** Others write a node too (allocator, users), but each only now and then. */
     private static final int MOST_TRIES = 10;
+
+    /**
+     * How long the tasks of a daemon that has stopped in order stay. An upgrade on a busy host takes under a minute. A
+     * host that is switched off afterwards delays the replacement of its tasks by this much.
+     */
+    static final Duration RESTART_GRACE = Duration.ofMinutes(2);
+
+    static final String RESTART_MESSAGE = "its daemon was stopped, and its containers keep running";
 
     private final ClusterStates states;
     private final Proposer proposer;
@@ -65,6 +77,51 @@ final class NodeReports {
     /** The node says which network attachments its stand-alone containers need. Empty if there is no such node. */
     Optional<ProposalResult> attach(String nodeId, List<ContainerAttachment> wanted) {
         return write(nodeId, false, node -> ContainerClaims.granted(states.current(), node, wanted));
+    }
+
+    /**
+     * The node's daemon stops and leaves its containers running. A node that is down stays down, and a repeated call
+     * does not extend the time. Empty if there is no such node.
+     */
+    Optional<ProposalResult> restarts(String nodeId) {
+        var until = Timestamps.of(clock.instant().plus(RESTART_GRACE));
+        return write(
+                nodeId,
+                false,
+                node -> node.getStatus().getState() == NodeState.NODE_DOWN || announced(node)
+                        ? node
+                        : node.toBuilder()
+                                .setStatus(status(node, NodeState.NODE_DISCONNECTED, RESTART_MESSAGE)
+                                        .setAwaitedUntil(until))
+                                .build());
+    }
+
+    /** Whether the node's daemon has said that it stops, and has not registered since. */
+    boolean announced(String nodeId) {
+        return states.current().node(nodeId).filter(NodeReports::announced).isPresent();
+    }
+
+    private static boolean announced(Node node) {
+        // A leader of an earlier version leaves the time in place when the node registers.
+        return node.getStatus().hasAwaitedUntil() && node.getStatus().getState() != NodeState.NODE_READY;
+    }
+
+    /** How much longer a node that has announced a restart may be silent; empty if it has nothing to keep. */
+    Optional<Duration> graceLeft(String nodeId) {
+        var state = states.current();
+        return state.node(nodeId)
+                .filter(node -> announced(node) && hasWork(state, node))
+                .map(node -> Duration.between(
+                        clock.instant(), Timestamps.instant(node.getStatus().getAwaitedUntil())))
+                // A time that is far away comes from a wrong clock.
+                .filter(left -> left.isPositive() && left.compareTo(RESTART_GRACE.multipliedBy(2)) <= 0);
+    }
+
+    private static boolean hasWork(ClusterState state, Node node) {
+        return node.getContainersCount() > 0
+                || state.tasksByNode(node.getId()).values().stream()
+                        .anyMatch(task -> !TaskStates.ended(task)
+                                && TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN));
     }
 
     /**
@@ -138,7 +195,8 @@ final class NodeReports {
     }
 
     private NodeStatus.Builder status(Node node, NodeState state, String message) {
-        var status = node.getStatus().toBuilder().setState(state).setMessage(message);
+        var status =
+                node.getStatus().toBuilder().setState(state).setMessage(message).clearAwaitedUntil();
         if (node.getStatus().getState() != state || !node.getStatus().hasSince()) {
             status.setSince(Timestamps.of(clock.instant()));
         }

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class DispatcherFixture {
     final Cluster3 cluster = new Cluster3();
     final AtomicLong nanos = new AtomicLong(1);
+    final AtomicLong clockSeconds = new AtomicLong();
     final Dispatcher dispatcher = dispatcher(cluster.log);
 
     /** An agent that applies what it is sent and acknowledges when told to. */
@@ -73,7 +74,7 @@ final class DispatcherFixture {
                 cluster.log.states(),
                 proposer,
                 2,
-                () -> Cluster3.NOW,
+                () -> Cluster3.NOW.plusSeconds(clockSeconds.get()),
                 nanos::get,
                 new SplittableRandom(4),
                 () -> Optional.of("10.9.9.9:2377"));

@@ -53,7 +53,9 @@ public final class Agent implements AutoCloseable {
 
     /** Guarded by the lock. */
     @Nullable
-    private Thread connection;
+    private Connection connection;
+
+    private record Connection(ManagerConnection managers, Thread thread) {}
 
     /**
      * @param description supplies this node's description; called repeatedly
@@ -140,7 +142,7 @@ public final class Agent implements AutoCloseable {
                     node.nanoClock(),
                     random);
             var next = new ManagerConnection(parts, links, config, listener);
-            connection = Thread.ofVirtual().name("agent").start(next::run);
+            connection = new Connection(next, Thread.ofVirtual().name("agent").start(next::run));
         } finally {
             lock.unlock();
         }
@@ -148,7 +150,16 @@ public final class Agent implements AutoCloseable {
 
     /** Ends the session; containers, and the networks they have, stay. */
     public void disconnect() {
-        Thread ended;
+        disconnect(false);
+    }
+
+    /** Ends the session, and asks the leader to keep this node's tasks until the next daemon registers. */
+    public void disconnectForRestart() {
+        disconnect(true);
+    }
+
+    private void disconnect(boolean restarts) {
+        Connection ended;
         lock.lock();
         try {
             ended = connection;
@@ -158,9 +169,11 @@ public final class Agent implements AutoCloseable {
             lock.unlock();
         }
         if (ended != null) {
-            ended.interrupt();
+            ended.thread().interrupt();
             try {
-                ended.join(ENDING_PATIENCE);
+                if (ended.thread().join(ENDING_PATIENCE) && restarts) {
+                    ended.managers().announceRestart();
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

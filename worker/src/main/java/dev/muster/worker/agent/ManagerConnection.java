@@ -32,6 +32,12 @@ import java.util.random.RandomGenerator;
 final class ManagerConnection implements AgentSession.Owner {
     private static final Logger LOG = System.getLogger(ManagerConnection.class.getName());
 
+    /** How long a stopping daemon looks for the leader: longer than an election. */
+    private static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A manager that does not answer leaves time for the others. */
+    private static final Duration ANNOUNCEMENT_CALL_TIMEOUT = Duration.ofSeconds(2);
+
     /** The dependencies of a connection. They all outlive it. */
     record Parts(
             ClusterMemory memory,
@@ -132,6 +138,36 @@ final class ManagerConnection implements AgentSession.Owner {
             setConnected(false, String.valueOf(e.getMessage()));
             LOG.log(Level.WARNING, "no session: {0}", e.getMessage());
             return backoff.pause();
+        }
+    }
+
+    /**
+     * Tells the leader that the daemon stops and its containers stay. Call it after {@link #run} has ended, because a
+     * new session would cancel the announcement.
+     */
+    void announceRestart() throws InterruptedException {
+        long deadline = parts.nanoClock().getAsLong() + ANNOUNCEMENT_TIMEOUT.toNanos();
+        directory.follow(address);
+        int unanswered = 0;
+        while (true) {
+            try (var link = links.open(directory.next())) {
+                link.announceRestart(ANNOUNCEMENT_CALL_TIMEOUT);
+                return;
+            } catch (LinkFailure e) {
+                unanswered = e.electing() ? 0 : unanswered + 1;
+                if (e.unknownCall()
+                        || unanswered > directory.all().size()
+                        || parts.nanoClock().getAsLong() - deadline >= 0) {
+                    LOG.log(
+                            Level.INFO,
+                            "no leader knows that this daemon stops, so its tasks may be replaced soon: {0}",
+                            e.getMessage());
+                    return;
+                }
+                if (e.electing() && e.leader().filter(directory::follow).isEmpty()) {
+                    var _ = never.await(Backoff.FIRST.toNanos(), TimeUnit.NANOSECONDS);
+                }
+            }
         }
     }
 

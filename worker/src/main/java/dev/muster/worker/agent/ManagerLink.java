@@ -1,5 +1,6 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.AnnounceRestartRequest;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.AttachContainersRequest;
@@ -61,6 +62,10 @@ final class ManagerLink implements AutoCloseable {
 
     HeartbeatResponse heartbeat(HeartbeatRequest request, Duration timeout) {
         return call(() -> dispatcher(timeout).heartbeat(request));
+    }
+
+    void announceRestart(Duration timeout) {
+        call(() -> dispatcher(timeout).announceRestart(AnnounceRestartRequest.getDefaultInstance()));
     }
 
     void updateTaskStatus(UpdateTaskStatusRequest request, Duration timeout) {

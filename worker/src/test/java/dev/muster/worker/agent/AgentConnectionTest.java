@@ -80,6 +80,35 @@ class AgentConnectionTest {
     }
 
     @Test
+    void onlyARestartIsAnnouncedAndItReachesALeaderThatIsNew() throws Exception {
+        var former = node.manager();
+        var leader = node.manager();
+        node.connect(former.address());
+        awaitSession(former);
+        node.agent.disconnect();
+        assertThat(former.restarts).hasValue(0);
+
+        former.forgetStreams();
+        node.connect(former.address());
+        awaitSession(former);
+        former.redirect = Optional.of(leader.address());
+        node.agent.disconnectForRestart();
+
+        assertThat(leader.restarts).hasValue(1);
+        assertThat(leader.sessions).as("a session would cancel it").isEmpty();
+    }
+
+    @Test
+    void aDaemonStopsAlthoughNoManagerAnswers() throws Exception {
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        manager.close();
+        node.agent.disconnectForRestart();
+        assertThat(node.agent.connected()).isFalse();
+    }
+
+    @Test
     void followsTheLeaderThatAnotherManagerNames() throws Exception {
         var follower = node.manager();
         var leader = node.manager();

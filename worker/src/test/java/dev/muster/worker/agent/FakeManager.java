@@ -1,5 +1,7 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.AnnounceRestartRequest;
+import dev.muster.api.AnnounceRestartResponse;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.DispatcherGrpc;
@@ -86,6 +88,7 @@ public final class FakeManager implements AutoCloseable {
     /** Conversations with nodes that have come for a command. */
     public final BlockingQueue<Conversation<ExecInput, ExecOutput>> execs = new LinkedBlockingQueue<>();
 
+    public final AtomicInteger restarts = new AtomicInteger();
     public final AtomicInteger heartbeats = new AtomicInteger();
     public volatile Duration period = Duration.ofMillis(200);
     public volatile List<Peer> managers = List.of();
@@ -182,17 +185,30 @@ public final class FakeManager implements AutoCloseable {
 
     private final class Dispatcher extends DispatcherGrpc.DispatcherImplBase {
         @Override
-        public void session(SessionRequest request, StreamObserver<SessionMessage> responses) {
-            sessions.add(request);
-            if (silent) {
-                return;
+        public void announceRestart(AnnounceRestartRequest request, StreamObserver<AnnounceRestartResponse> responses) {
+            if (!redirected(responses)) {
+                restarts.incrementAndGet();
+                responses.onNext(AnnounceRestartResponse.getDefaultInstance());
+                responses.onCompleted();
             }
-            if (redirect.isPresent()) {
+        }
+
+        private boolean redirected(StreamObserver<?> responses) {
+            var leader = redirect;
+            leader.ifPresent(address -> {
                 var trailers = new Metadata();
-                trailers.put(LEADER, redirect.get());
+                trailers.put(LEADER, address);
                 responses.onError(Status.FAILED_PRECONDITION
                         .withDescription("not the leader")
                         .asRuntimeException(trailers));
+            });
+            return leader.isPresent();
+        }
+
+        @Override
+        public void session(SessionRequest request, StreamObserver<SessionMessage> responses) {
+            sessions.add(request);
+            if (silent || redirected(responses)) {
                 return;
             }
             if (refusal.isPresent()) {
