@@ -132,11 +132,25 @@ test("a value of the environment is shown when it is asked for", async () => {
   await open("/services/web");
   await page.getByRole("button", { name: "Change…" }).click();
   await page.getByLabel("New variables").fill("LEVEL=debug");
+  await page.getByText("muster service update --env-add LEVEL=debug web", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Change", exact: true }).click();
   await page.getByText("web is changed.").waitFor();
   await page.getByRole("button", { name: "Show the value" }).click();
   await page.getByText("debug", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Back to 1…" }).waitFor();
+});
+
+test("scaling to 0 asks first, and the label of the rollback follows while it has the focus", async () => {
+  await open("/services/lost");
+  await page.getByRole("button", { name: "Scale…" }).click();
+  assert.equal(await page.getByRole("spinbutton").inputValue(), "1");
+  await page.getByRole("spinbutton").fill("0");
+  await page.getByRole("dialog").getByLabel("Yes, stop all of its tasks").check();
+  await page.getByRole("button", { name: "Scale", exact: true }).click();
+  await page.getByText("Scaled from 1 to 0").waitFor();
+  await page.getByRole("button", { name: "Roll back to 1 task…" }).click();
+  await page.getByRole("button", { name: "Roll back", exact: true }).click();
+  await page.locator("#ask-back:focus", { hasText: "Roll back to 0 tasks…" }).waitFor();
 });
 
 test("services are found by their state, and several are restarted at once", async () => {

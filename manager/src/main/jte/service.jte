@@ -59,7 +59,7 @@
   <table class="revs fold">
     <tbody>
     @for(var revision : view.revisions())
-      <tr><th scope="row">${revision.number()}@if(revision.current()) <span class="soft">now</span>@endif</th><td class="one"><time datetime="${revision.made().exact()}">${revision.made().clock()}</time>@if(!revision.by().isEmpty()) <span class="soft">by ${revision.by()}</span>@endif</td><td class="wide">@if(revision.fields().isEmpty())<span class="soft">the oldest that is kept</span>@else@template.differences(fields = revision.fields())@endif</td><td>@if(!revision.current())<button class="plain" data-ask="to${revision.number()}" disabled="${!frame.may(UserRole.OPERATOR)}">Back to ${revision.number()}…</button>@endif</td></tr>
+      <tr><th scope="row">${revision.number()}@if(revision.current()) <span class="soft">now</span>@endif</th><td class="one"><time datetime="${revision.made().exact()}">${revision.made().clock()}</time>@if(!revision.by().isEmpty()) <span class="soft">by ${revision.by()}</span>@endif</td><td class="wide">@if(revision.fields().isEmpty())<span class="soft">${revision.number() == 1 ? "created" : "the revision that it replaced is not kept"}</span>@else@template.differences(fields = revision.fields())@endif</td><td>@if(!revision.current())<button class="plain" data-ask="to${revision.number()}" disabled="${!frame.may(UserRole.OPERATOR)}">Back to ${revision.number()}…</button>@endif</td></tr>
     @endfor
     </tbody>
   </table>

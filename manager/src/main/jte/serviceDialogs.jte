@@ -2,7 +2,7 @@
 @param ServiceView view
 !{var name = view.health().name();}
 @if(view.definition().replicas() >= 0)
-@template.act(id = "scale", path = "/do/scale", title = "How many tasks is " + name + " to have?", command = "muster service scale " + name + "={replicas}", button = "Scale", fields = view.fields(), content = @`<label>Tasks <input type="number" name="replicas" min="0" value="${view.definition().replicas()}" required></label>`)
+@template.act(id = "scale", path = "/do/scale", title = "How many tasks is " + name + " to have?", command = "muster service scale " + name + "={replicas}", button = "Scale", fields = view.fields(), content = @`@template.replicas(count = view.definition().replicas())`)
 @endif
 @template.act(id = "restart", path = "/do/restart", title = "Replace all " + view.health().running() + " tasks of " + name + "?", command = "muster service update --force " + name, button = "Restart", fields = view.fields(), content = @`<p>New tasks replace the old ones by the update policy of the service.</p>`)
 @if(!view.previous().isEmpty())
@@ -12,11 +12,11 @@
 @template.act(id = "resume", path = "/do/resume", title = "Go on with the update of " + name + "?", command = "muster service update " + name, button = "Go on", fields = view.fields(), content = @`<p>${view.update().get().message()}</p>`)
 @endif
 @template.act(id = "remove", path = "/do/remove-service", title = "Remove " + name + " and stop its " + view.health().running() + " tasks?", command = "muster service rm " + name, button = "Remove", fields = view.fields(), content = @`<p>Its volumes stay.</p><label>Type its name <input name="name" autocomplete="off" required></label>`)
-@template.act(id = "change", path = "/do/change", title = "Change " + name, command = "muster service update {image?--image $} {replicas?--replicas $} {cpus?--limit-cpu $} {memory?--limit-memory $} " + name, button = "Change", fields = view.fields(), content = @`
+@template.act(id = "change", path = "/do/change", title = "Change " + name, command = "muster service update {image?--image $} {replicas?--replicas $} {cpus?--limit-cpu $:--limit-cpu 0} {memory?--limit-memory $:--limit-memory 0} {env.*?--env-add $} {more?--env-add $} {drop.*?--env-rm $} " + name, button = "Change", fields = view.fields(), content = @`
   @if(!view.stack().isEmpty())<p>The next deploy of the stack ${view.stack()} sets this back. <a href="/stacks/${view.stack()}/deploy">Change its file instead</a></p>@endif
-  <div class="pairs">
+  <div class="pairs" data-changes>
   <label>Image <input name="image" value="${view.definition().image()}" required></label>
-  @if(view.definition().replicas() >= 0)<label>Tasks <input type="number" name="replicas" min="0" value="${view.definition().replicas()}" required></label>@endif
+  @if(view.definition().replicas() >= 0)@template.replicas(count = view.definition().replicas())@endif
   <label>CPUs at most <input name="cpus" value="${view.definition().cpus()}" placeholder="no limit"></label>
   <label>Memory at most <input name="memory" value="${view.definition().memory()}" placeholder="no limit, or 512M"></label>
   </div>

@@ -32,7 +32,7 @@
   </div>
 </section>
 @if(may)
-@template.act(id = "scale-one", path = "/do/scale", title = "How many tasks is it to have?", command = "muster service scale {name}={replicas}", button = "Scale", fields = Map.of(), content = @`<input type="hidden" name="id"><input type="hidden" name="version"><input type="hidden" name="name"><p data-said="name"></p><label>Tasks <input type="number" name="replicas" min="0" required></label>`)
+@template.act(id = "scale-one", path = "/do/scale", title = "How many tasks is it to have?", command = "muster service scale {name}={replicas}", button = "Scale", fields = Map.of(), content = @`<input type="hidden" name="id"><input type="hidden" name="version"><input type="hidden" name="name"><p data-said="name"></p>@template.replicas()`)
 @template.act(id = "restart-marked", path = "/do/restart-services", title = "Replace all tasks of these services?", command = "muster service update --force NAME", button = "Restart", fields = Map.of(), content = @`<input type="hidden" name="services"><p data-said="marked"></p>`)
 @template.act(id = "remove-marked", path = "/do/remove-services", title = "Remove these services and stop their tasks?", command = "muster service rm NAME", button = "Remove", fields = Map.of(), content = @`<input type="hidden" name="services"><p data-said="marked"></p><p>Their volumes stay.</p><label>Type <b data-said="count"></b> <input name="name" autocomplete="off" required></label>`)
 @endif

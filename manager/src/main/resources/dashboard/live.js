@@ -41,7 +41,9 @@ function show(html) {
       beforeNodeMorphed: keep,
       beforeNodeRemoved: (/** @type {Node} */ node) => !(node instanceof HTMLDialogElement && node.open),
     };
-    morpher.morph(document.body, html, { morphStyle: 'innerHTML', ignoreActiveValue: true, callbacks });
+    // The option keeps the content of any element that has the focus, and so would keep the label of a button.
+    const ignoreActiveValue = !!document.activeElement?.matches('input, textarea, select');
+    morpher.morph(document.body, html, { morphStyle: 'innerHTML', ignoreActiveValue, callbacks });
   } else {
     document.body.innerHTML = html;
   }

@@ -15,7 +15,7 @@ function marked() {
  */
 function fill(dialog, name, value) {
   for (const field of dialog.querySelectorAll(`input[name="${name}"]`)) {
-    if (field instanceof HTMLInputElement) field.value = value;
+    if (field instanceof HTMLInputElement) field.defaultValue = field.value = value;
   }
   for (const place of dialog.querySelectorAll(`[data-said="${name}"]`)) place.textContent = value;
 }

@@ -1,11 +1,15 @@
 package dev.muster.manager.control;
 
 import dev.muster.api.Annotations;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ServiceVersion;
+import dev.muster.api.Timestamps;
 import dev.muster.manager.difference.Differences;
+import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,9 +21,36 @@ import java.util.List;
  * are not part of it, and stay unchanged when the service returns to a revision. Pure.
  */
 public final class ServiceHistory {
+    private static final int MAX_SCALINGS = 10;
+
     private ServiceHistory() {}
 
-    /** Newest first, each with its differences from the one before. */
+    /** The change with what the history needs to know of it: who made it, from which revision, and how it scaled. */
+    static SpecChange recorded(ClusterState state, ChangeSetBuilder changes, SpecChange change) {
+        var service = change.service().toBuilder();
+        var revision = change.revision().map(ServiceRevision::toBuilder);
+        var stored = state.service(service.getId());
+        revision.ifPresent(created -> {
+            changes.actor().ifPresent(created::setActor);
+            created.setBasedOn(stored.map(Service::getRevision).orElse(0L));
+        });
+        long after = Replicas.of(service.getSpec());
+        long before = stored.map(one -> Replicas.of(one.getSpec())).orElse(after);
+        if (before != after) {
+            if (service.getScalingsCount() >= MAX_SCALINGS) {
+                service.removeScalings(0);
+            }
+            var scaling = service.addScalingsBuilder()
+                    .setAt(Timestamps.of(changes.at()))
+                    .setBefore(before)
+                    .setAfter(after);
+            changes.actor().ifPresent(scaling::setActor);
+            revision.ifPresent(created -> scaling.setRevision(created.getRevision()));
+        }
+        return new SpecChange(service.build(), revision.map(ServiceRevision.Builder::build));
+    }
+
+    /** Newest first, each with its differences from the one that it replaced. */
     public static List<ServiceVersion> of(ClusterState state, Service service, boolean showsValues) {
         var differences = new Differences(
                 id -> state.network(id)
@@ -30,8 +61,7 @@ public final class ServiceHistory {
                 .sorted(Comparator.comparingLong(ServiceRevision::getRevision))
                 .toList();
         var versions = new ArrayList<ServiceVersion>();
-        for (int i = 0; i < revisions.size(); i++) {
-            var revision = revisions.get(i);
+        for (var revision : revisions) {
             var version = ServiceVersion.newBuilder()
                     .setRevision(revision.getRevision())
                     .setCreatedAt(revision.getMeta().getCreatedAt())
@@ -39,13 +69,29 @@ public final class ServiceHistory {
             if (revision.hasActor()) {
                 version.setActor(revision.getActor());
             }
-            if (i > 0) {
-                version.addAllChanges(differences.between(spec(revisions.get(i - 1)), spec(revision)));
-            }
+            state.revision(service.getId(), replaced(service, revision))
+                    .ifPresent(before -> version.addAllChanges(differences.between(spec(before), spec(revision))));
+            service.getScalingsList().stream()
+                    .filter(scaling -> scaling.getRevision() == revision.getRevision())
+                    .forEach(scaling -> version.addChangesBuilder()
+                            .setField("deploy.replicas")
+                            .setBefore(Long.toString(scaling.getBefore()))
+                            .setAfter(Long.toString(scaling.getAfter())));
             versions.add(version.build());
         }
         Collections.reverse(versions);
         return versions;
+    }
+
+    /** After a rollback, this is not the next lower number. Revisions that older managers stored do not name it. */
+    private static long replaced(Service service, ServiceRevision revision) {
+        if (revision.getBasedOn() > 0) {
+            return revision.getBasedOn();
+        }
+        boolean known = revision.getRevision() == service.getRevision()
+                && service.hasPreviousSpec()
+                && service.getPreviousRevision() < service.getRevision();
+        return known ? service.getPreviousRevision() : revision.getRevision() - 1;
     }
 
     private static ServiceSpec spec(ServiceRevision revision) {

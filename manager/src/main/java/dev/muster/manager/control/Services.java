@@ -102,19 +102,16 @@ public final class Services {
 
     /** Puts the service, and its revision if there is a new one, into the change set. */
     static Service put(ClusterState state, ChangeSetBuilder changes, SpecChange change) {
+        var recorded = ServiceHistory.recorded(state, changes, change);
         // The version of the whole state, not of the service: a client may have read an earlier service of the same
         // name.
-        var service = change.service().toBuilder()
+        var service = recorded.service().toBuilder()
                 .setSpecChangedAfter(state.version())
                 .build();
         DependencyCheck.rely(
                 state, service.getSpec(), state.service(service.getId()).map(Service::getSpec), changes);
         PredefinedUse.store(state, changes, service.getSpec());
-        change.revision()
-                .map(revision -> changes.actor()
-                        .map(actor -> revision.toBuilder().setActor(actor).build())
-                        .orElse(revision))
-                .ifPresent(changes::create);
+        recorded.revision().ifPresent(changes::create);
         if (service.getMeta().getVersion() == 0) {
             changes.create(service);
         } else {

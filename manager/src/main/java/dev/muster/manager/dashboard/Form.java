@@ -42,6 +42,11 @@ record Form(Map<String, String> fields) {
         return fields.get(name) != null;
     }
 
+    /** The field without surrounding white space, if it was sent. */
+    Optional<String> optional(String name) {
+        return Optional.ofNullable(fields.get(name)).map(String::strip);
+    }
+
     String text(String name) {
         String value = fields.get(name);
         if (value == null) {

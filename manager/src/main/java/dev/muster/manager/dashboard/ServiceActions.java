@@ -21,6 +21,8 @@ import java.util.function.Supplier;
 
 /** Actions on a service. Any thread. */
 final class ServiceActions {
+    private static final String STOP = "stop";
+
     private final Supplier<Control> control;
 
     ServiceActions(Supplier<Control> control) {
@@ -81,19 +83,26 @@ final class ServiceActions {
     private Done scale(Form form) {
         Service before = service(form);
         long replicas = form.number("replicas");
-        if (!Replicas.isReplicated(before.getSpec())) {
-            throw new HttpFailure(
-                    409, name(before) + " has no number of replicas: its mode says how many tasks it has");
-        }
-        ServiceSpec.Builder spec = before.getSpec().toBuilder();
-        spec.getReplicatedBuilder().setReplicas(replicas);
-        Service after = update(form, spec.build());
+        Service after = update(form, changed(form, before));
         long former = Replicas.of(before.getSpec());
         return new Done(
                 name(after) + " is to have " + replicas + (replicas == 1 ? " task." : " tasks."),
                 "Back to " + former,
                 "/do/scale",
-                Map.of("id", after.getId(), "version", version(after), "replicas", Long.toString(former)));
+                Map.of("id", after.getId(), "version", version(after), "replicas", Long.toString(former), STOP, "1"));
+    }
+
+    /** The spec with the form's changes. Stopping all tasks needs a confirmation. */
+    private static ServiceSpec changed(Form form, Service before) {
+        ServiceSpec after = ServiceChange.of(form).apply(before.getSpec());
+        if (after.equals(before.getSpec())) {
+            form.saw(before.getSpecChangedAfter());
+            throw new HttpFailure(409, "This changes nothing.");
+        }
+        if (Replicas.of(after) == 0 && Replicas.of(before.getSpec()) > 0 && !form.has(STOP)) {
+            throw new HttpFailure(409, "0 tasks stop " + name(before) + ". Confirm that you want this.");
+        }
+        return after;
     }
 
     private Done restart(Form form) {
@@ -139,10 +148,7 @@ final class ServiceActions {
 
     private Done change(Form form) {
         Service before = service(form);
-        ServiceSpec after = ServiceChange.of(form).apply(before.getSpec());
-        if (after.equals(before.getSpec())) {
-            throw new HttpFailure(409, "This changes nothing.");
-        }
+        ServiceSpec after = changed(form, before);
         boolean otherImage = !after.getTask()
                 .getContainer()
                 .getImage()

@@ -9,20 +9,27 @@ import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * The changes made in a service's form: image, replicas, limits and environment. The form does not show the values of
- * variables, so an empty field keeps the value. Pure.
+ * The changes made in a service's form: image, replicas, limits and environment. What the form does not send stays as it
+ * is. It does not show the values of variables, so an empty field keeps the value. Pure.
  *
+ * @param cpus,memory an empty text removes the limit
  * @param set new values, by variable
  * @param dropped variables to remove
  */
 record ServiceChange(
-        String image, String replicas, String cpus, String memory, Map<String, String> set, Set<String> dropped) {
+        Optional<String> image,
+        Optional<Long> replicas,
+        Optional<String> cpus,
+        Optional<String> memory,
+        Map<String, String> set,
+        Set<String> dropped) {
     private static final String SET = "env.";
     private static final String DROP = "drop.";
 
@@ -36,7 +43,7 @@ record ServiceChange(
                 dropped.add(field.substring(DROP.length()));
             }
         });
-        for (String line : optional(form, "more").split("\\R", -1)) {
+        for (String line : form.optional("more").orElse("").split("\\R", -1)) {
             int equals = line.indexOf('=');
             if (equals > 0) {
                 set.put(line.substring(0, equals).strip(), line.substring(equals + 1));
@@ -45,35 +52,36 @@ record ServiceChange(
             }
         }
         return new ServiceChange(
-                form.text("image").strip(),
-                optional(form, "replicas"),
-                form.text("cpus").strip(),
-                form.text("memory").strip(),
+                form.optional("image"),
+                form.optional("replicas").map(_ -> form.number("replicas")),
+                form.optional("cpus"),
+                form.optional("memory"),
                 set,
                 dropped);
-    }
-
-    private static String optional(Form form, String field) {
-        return form.has(field) ? form.text(field).strip() : "";
     }
 
     ServiceSpec apply(ServiceSpec before) {
         ServiceSpec.Builder spec = before.toBuilder();
         var task = spec.getTaskBuilder();
         var container = task.getContainerBuilder();
-        if (image.isEmpty()) {
+        if (image.filter(String::isEmpty).isPresent()) {
             throw new HttpFailure(400, "A service needs an image.");
         }
         // The image is shown without its digest. If the user leaves it unchanged, the digest is kept.
-        if (!image.equals(container.getImage().replaceFirst("@.*", ""))) {
-            container.setImage(image);
+        image.filter(name -> !name.equals(container.getImage().replaceFirst("@.*", "")))
+                .ifPresent(container::setImage);
+        if (replicas.isPresent() && !Replicas.isReplicated(before)) {
+            throw new HttpFailure(
+                    409,
+                    before.getAnnotations().getName()
+                            + " has no number of replicas: its mode says how many tasks it has");
         }
-        if (!replicas.isEmpty() && Replicas.isReplicated(before)) {
-            spec.getReplicatedBuilder().setReplicas(number("replicas", replicas, Long::parseUnsignedLong));
-        }
+        replicas.filter(count -> count != Replicas.of(before))
+                .ifPresent(count -> spec.getReplicatedBuilder().setReplicas(count));
         var limits = before.getTask().getResources().getLimits();
-        long nanoCpus = cpus.isEmpty() ? 0 : number("CPUs", cpus, NanoCpus::parse);
-        long memoryBytes = memory.isEmpty() ? 0 : number("memory", memory, ByteSize::parse);
+        long nanoCpus = cpus.map(text -> limit("CPUs", text, NanoCpus::parse)).orElse(limits.getNanoCpus());
+        long memoryBytes =
+                memory.map(text -> limit("memory", text, ByteSize::parse)).orElse(limits.getMemoryBytes());
         if (nanoCpus != limits.getNanoCpus() || memoryBytes != limits.getMemoryBytes()) {
             task.getResourcesBuilder().getLimitsBuilder().setNanoCpus(nanoCpus).setMemoryBytes(memoryBytes);
         }
@@ -82,9 +90,9 @@ record ServiceChange(
         return spec.build();
     }
 
-    private static long number(String what, String text, ToLongFunction<String> parse) {
+    private static long limit(String what, String text, ToLongFunction<String> parse) {
         try {
-            return parse.applyAsLong(text);
+            return text.isEmpty() ? 0 : parse.applyAsLong(text);
         } catch (SyntaxFailure | NumberFormatException e) {
             throw new HttpFailure(400, what + ": " + e.getMessage());
         }

@@ -41,6 +41,11 @@ public final class ChangeSetBuilder {
         this.actor = actor;
     }
 
+    /** The time that is stamped on what changes. */
+    public Instant at() {
+        return at;
+    }
+
     /** The user who asked for it; empty if the cluster makes it by itself. */
     public Optional<Actor> actor() {
         return actor;

@@ -16,4 +16,9 @@ final class Images {
         int tag = name.lastIndexOf(':');
         return tag > name.lastIndexOf('/') ? name.substring(tag + 1) : name;
     }
+
+    /** The name without tag and digest. */
+    static String repository(String reference) {
+        return name(reference).replaceFirst(":[^/:]*$", "");
+    }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * A revision of a service. Pure.
  *
  * @param by the user who created it; empty if not known
- * @param fields the fields that differ from the previous revision; empty for the oldest
+ * @param fields the fields that differ from the revision that it replaced; empty if that is not kept
  * @param back the form fields that roll back to it
  */
 public record RevisionView(

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
@@ -85,14 +86,25 @@ public record ServiceView(
                 Definition.of(state, service));
     }
 
-    /** The previous image version if the image differs, otherwise the previous revision. */
+    /** What a rollback restores: the tag or the image if that differs, otherwise the revision or the number of tasks. */
     static String previous(Service service) {
-        String before = service.getPreviousSpec().getTask().getContainer().getImage();
-        if (!service.hasPreviousSpec()
-                || before.equals(service.getSpec().getTask().getContainer().getImage())) {
-            return service.hasPreviousSpec() ? "revision " + service.getPreviousRevision() : "";
+        if (!service.hasPreviousSpec()) {
+            return "";
         }
-        return Images.version(before);
+        String before = service.getPreviousSpec().getTask().getContainer().getImage();
+        String now = service.getSpec().getTask().getContainer().getImage();
+        if (!Images.name(before).equals(Images.name(now))) {
+            return Images.repository(before).equals(Images.repository(now))
+                    ? Images.version(before)
+                    : Images.name(before);
+        }
+        if (service.getPreviousRevision() != service.getRevision()) {
+            return "revision " + service.getPreviousRevision();
+        }
+        long replicas = Replicas.of(service.getPreviousSpec());
+        return replicas == Replicas.of(service.getSpec())
+                ? "the previous settings"
+                : Words.count(replicas, "task", "tasks");
     }
 
     static Map<String, String> fields(Service service) {

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
+import dev.muster.api.Scaling;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The events of a service and its tasks, as far as the cluster has them, newest first. A line is drawn under each
@@ -60,14 +62,18 @@ public record Timeline(List<Event> events) {
             slot.values().forEach(task -> all.add(happened(state, task, failures)));
         });
         all.removeIf(event -> event.what().isEmpty());
-        Set<Instant> revisions = state.revisions(service.getId()).values().stream()
-                .map(revision -> Timestamps.instant(revision.getMeta().getCreatedAt()))
+        Set<Instant> described = Stream.concat(
+                        state.revisions(service.getId()).values().stream()
+                                .map(revision -> revision.getMeta().getCreatedAt()),
+                        service.getScalingsList().stream().map(Scaling::getAt))
+                .map(Timestamps::instant)
                 .collect(Collectors.toSet());
+        service.getScalingsList().forEach(scaling -> all.add(happened(scaling)));
         state.revisions(service.getId()).values().forEach(revision -> all.add(happened(revision)));
         state.audit().values().stream()
                 .filter(entry -> isAbout(service, entry))
                 .filter(entry ->
-                        !revisions.contains(Timestamps.instant(entry.getMeta().getCreatedAt())))
+                        !described.contains(Timestamps.instant(entry.getMeta().getCreatedAt())))
                 .forEach(entry -> all.add(happened(entry)));
         update(service, all);
         all.sort(Comparator.comparing(Happened::at).reversed());
@@ -114,6 +120,13 @@ public record Timeline(List<Event> events) {
                 1);
     }
 
+    private static Happened happened(Scaling scaling) {
+        String by = scaling.getActor().getName();
+        String what =
+                "Scaled from " + scaling.getBefore() + " to " + scaling.getAfter() + (by.isEmpty() ? "" : ", by " + by);
+        return new Happened(Timestamps.instant(scaling.getAt()), Mark.NOT, "", what, "", "", false, 1);
+    }
+
     private static boolean isAbout(Service service, AuditEntry entry) {
         return entry.getSubjectsList().stream()
                 .anyMatch(subject -> subject.getKind() == Kind.KIND_SERVICE
@@ -122,7 +135,7 @@ public record Timeline(List<Event> events) {
 
     private static Happened happened(AuditEntry entry) {
         String what = switch (entry.getAction()) {
-            case "UpdateService" -> "Replicas or other settings changed";
+            case "UpdateService" -> "Settings changed";
             case "RollbackService" -> "Rolled back";
             case "PauseUpdate" -> "Update paused";
             case "ApplyStack" -> "Deployed with its stack";

@@ -1,0 +1,133 @@
+package dev.muster.manager.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.manager.dashboard.view.Moment;
+import dev.muster.manager.dashboard.view.PlanView.Field;
+import dev.muster.manager.dashboard.view.ServiceView;
+import dev.muster.manager.dashboard.view.Timeline;
+import dev.muster.manager.usage.UsageView;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every form of a service that has only a name and an image. Clients send it without a mode, or with an empty one. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+class ServiceFormsTest {
+    private final Managers cluster = new Managers();
+    private final Dashboard manager = cluster.manager();
+    private final Map<String, String> session = cluster.signIn(manager);
+    private final ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+
+    ServiceFormsTest(boolean hasMode) {
+        spec.getAnnotationsBuilder().setName("db");
+        spec.getTaskBuilder().getContainerBuilder().setImage("postgres:15");
+        if (hasMode) {
+            spec.getReplicatedBuilder();
+        }
+    }
+
+    @BeforeEach
+    void create() {
+        cluster.control
+                .services()
+                .create(CreateServiceRequest.newBuilder().setSpec(spec).build());
+    }
+
+    private Service db() {
+        return cluster.state().serviceNamed("db").orElseThrow();
+    }
+
+    private ServiceView view() {
+        return ServiceView.of(Moment.of(cluster.state(), UsageView.NOTHING, cluster.now), "db", _ -> Map.of())
+                .orElseThrow();
+    }
+
+    private String post(String action, Map<String, String> typed) {
+        cluster.now = cluster.now.plusSeconds(5);
+        var fields = new HashMap<>(view().fields());
+        fields.putAll(typed);
+        return Managers.ask(
+                        manager,
+                        "POST",
+                        "/do/" + action,
+                        session,
+                        new JsonMapper().valueToTree(fields).toString())
+                .answer();
+    }
+
+    @Test
+    void theFormsStartAtOneTask() {
+        assertThat(Managers.ask(manager, "GET", "/view/services/db", session, "")
+                        .answer())
+                .contains("name=\"replicas\" min=\"0\" value=\"1\"")
+                .doesNotContain("name=\"replicas\" min=\"0\" value=\"0\"");
+        assertThat(Managers.ask(manager, "GET", "/view/services", session, "").answer())
+                .contains("data-set-replicas=\"1\"");
+    }
+
+    @Test
+    void aChangeTouchesOnlyWhatWasSent() {
+        assertThat(post("change", Map.of("memory", "64M"))).contains("db is changed");
+        post("change", Map.of("cpus", "1"));
+        spec.getTaskBuilder()
+                .getResourcesBuilder()
+                .getLimitsBuilder()
+                .setMemoryBytes(64 << 20)
+                .setNanoCpus(1_000_000_000);
+        assertThat(db().getSpec()).isEqualTo(spec.build());
+        assertThat(post("change", Map.of("image", "postgres:15", "replicas", "1")))
+                .contains("This changes nothing");
+    }
+
+    @Test
+    void restartRollbackAndRemovalWork() {
+        assertThat(post("restart", Map.of())).contains("being replaced");
+        assertThat(Replicas.of(db().getSpec())).isEqualTo(1);
+        post("rollback", Map.of());
+        assertThat(db().getSpec()).isEqualTo(spec.build());
+        assertThat(post("remove-service", Map.of("name", "db"))).contains("db is removed");
+    }
+
+    @Test
+    void scalingToZeroNeedsAConfirmationAndCanBeUndone() {
+        assertThat(post("scale", Map.of("replicas", "0"))).contains("0 tasks stop db");
+        assertThat(post("change", Map.of("replicas", "0"))).contains("0 tasks stop db");
+        assertThat(Replicas.of(db().getSpec())).isEqualTo(1);
+        assertThat(post("scale", Map.of("replicas", "0", "stop", "1"))).contains("Back to 1");
+        assertThat(Replicas.of(db().getSpec())).isZero();
+        assertThat(view().previous()).isEqualTo("1 task");
+    }
+
+    @Test
+    void theHistoryShowsChangesOfReplicas() {
+        post("scale", Map.of("replicas", "3"));
+        post("change", Map.of("replicas", "2", "image", "postgres:16"));
+        assertThat(view().revisions().getFirst().fields())
+                .containsExactly(
+                        new Field("image", "postgres:15", "postgres:16"), new Field("deploy.replicas", "3", "2"));
+        assertThat(view().timeline().events())
+                .extracting(Timeline.Event::says)
+                .contains("Scaled from 1 to 3, by root", "Scaled from 3 to 2, by root")
+                .noneMatch(says -> says.startsWith("Settings"));
+    }
+
+    @Test
+    void aRevisionAfterARollbackIsComparedWithWhatWasRunning() {
+        post("change", Map.of("image", "busybox:1.36"));
+        assertThat(view().previous()).isEqualTo("postgres:15");
+        post("rollback", Map.of());
+        post("change", Map.of("more", "LEVEL=debug"));
+        post("restart", Map.of());
+        assertThat(view().revisions().get(1).fields()).containsExactly(new Field("LEVEL", "not set", "set"));
+    }
+}
