@@ -20,6 +20,11 @@ public enum UserRole {
         return compareTo(other) >= 0;
     }
 
+    /** Whether the role may see values that are often passwords: environment variables and mount options. */
+    public boolean seesValues() {
+        return includes(OPERATOR);
+    }
+
     /** As users write it: {@code viewer}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);

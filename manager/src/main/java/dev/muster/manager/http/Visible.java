@@ -2,29 +2,42 @@ package dev.muster.manager.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Driver;
 import dev.muster.api.GetClusterResponse;
+import dev.muster.api.NodeVolume;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.UserRole;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
- * Removes from responses what the caller may not see. Viewers do not see the values of environment variables, which
- * often hold passwords, and only admins see join tokens. Pure.
+ * Removes from responses what the caller may not see. Only operators see the values of environment variables, which
+ * often hold passwords, and the passwords in mount options. Only admins see join tokens. Pure.
  */
 public final class Visible {
     private static final String HIDDEN = "(hidden)";
+
+    /** Matches a password in mount options: of CIFS, where two commas stand for one, or of Ceph. */
+    private static final Pattern PASSWORD = Pattern.compile(
+            "(?i)(?<![^,])(\\s*(?:(?:pass(?:word|wd)?[0-9]?|secret)=|user(?:name)?=[^,%]*%))(?:[^,]++|,,)*+");
+
+    /** Matches the password in an address such as {@code //user:password@host/share}. */
+    private static final Pattern IN_ADDRESS = Pattern.compile("(?s)^([^/]*//[^/:@]*:).*@");
 
     private Visible() {}
 
     /** Restricts a viewer's request, so that it does not ask for values that may be passwords. */
     static ServiceHistoryRequest asked(HttpCaller caller, ServiceHistoryRequest request) {
-        return caller.role() == UserRole.VIEWER
-                ? request.toBuilder().setShowValues(false).build()
-                : request;
+        return caller.role().seesValues()
+                ? request
+                : request.toBuilder().setShowValues(false).build();
     }
 
     /** Filters the response to one of Muster's calls. */
@@ -36,16 +49,32 @@ public final class Visible {
                 ? cluster.toBuilder().clearWorkerToken().clearManagerToken().build()
                 : answer;
         @SuppressWarnings("unchecked") // Only fields have changed.
-        M visible = (M) (caller.role() == UserRole.VIEWER ? withoutValues(shown) : shown);
+        M visible = (M) (caller.role().seesValues() ? shown : withoutValues(shown));
         return visible;
     }
 
     private static Message withoutValues(Message message) {
-        if (message instanceof ContainerSpec container) {
-            List<String> names =
-                    container.getEnvList().stream().map(Visible::withoutValue).toList();
-            return container.toBuilder().clearEnv().addAllEnv(names).build();
-        }
+        return switch (message) {
+            case ContainerSpec container ->
+                withoutInnerValues(container.toBuilder()
+                        .clearEnv()
+                        .addAllEnv(container.getEnvList().stream()
+                                .map(Visible::withoutValue)
+                                .toList())
+                        .build());
+            case Driver driver ->
+                driver.toBuilder()
+                        .putAllOptions(withoutPasswords(driver.getOptionsMap()))
+                        .build();
+            case NodeVolume volume ->
+                volume.toBuilder()
+                        .putAllOptions(withoutPasswords(volume.getOptionsMap()))
+                        .build();
+            default -> withoutInnerValues(message);
+        };
+    }
+
+    private static Message withoutInnerValues(Message message) {
         var shown = message.toBuilder();
         message.getAllFields().forEach((field, value) -> {
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
@@ -63,7 +92,7 @@ public final class Visible {
 
     /** Filters a response of Docker's API in place. */
     public static JsonNode to(HttpCaller caller, JsonNode answer) {
-        if (caller.role() == UserRole.VIEWER) {
+        if (!caller.role().seesValues()) {
             hideValues(answer);
         }
         return answer;
@@ -75,7 +104,26 @@ public final class Visible {
                 env.set(i, withoutValue(env.path(i).asText()));
             }
         }
+        if (node.path("Options") instanceof ObjectNode options) {
+            options.properties().stream()
+                    .filter(option -> option.getValue().isTextual())
+                    .toList()
+                    .forEach(option -> options.put(
+                            option.getKey(), withoutPasswords(option.getValue().asText())));
+        }
         node.forEach(Visible::hideValues);
+    }
+
+    private static Map<String, String> withoutPasswords(Map<String, String> options) {
+        var shown = new LinkedHashMap<>(options);
+        shown.replaceAll((_, value) -> withoutPasswords(value));
+        return shown;
+    }
+
+    private static String withoutPasswords(String option) {
+        return IN_ADDRESS
+                .matcher(PASSWORD.matcher(option).replaceAll("$1" + HIDDEN))
+                .replaceFirst("$1" + HIDDEN + "@");
     }
 
     private static String withoutValue(String variable) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.LetterCase;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
-import dev.muster.http.UserRole;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -133,7 +132,7 @@ record Asked(Exchange exchange) {
 
     /** Viewers may not read the values of environment variables, which often hold passwords. */
     boolean mayReadValues() {
-        return exchange.caller().role() != UserRole.VIEWER;
+        return exchange.caller().role().seesValues();
     }
 
     /** Interrupts any wait of this thread when the client disconnects. */

@@ -3,18 +3,14 @@ package dev.muster.node.docker;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.http.HttpCaller;
-import dev.muster.http.UserRole;
+import dev.muster.manager.http.Visible;
 import dev.muster.worker.volume.Volume;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** A volume in the format of Docker's API. */
 final class VolumeJson {
     /** The label of an anonymous volume. By default, pruning removes only these volumes. */
     static final String ANONYMOUS = "com.docker.volume.anonymous";
-
-    /** Matches a password in the options of a Windows share. */
-    private static final Pattern PASSWORD = Pattern.compile("(?<![^,])(pass(?:word)?[0-9]?)=[^,]*");
 
     private VolumeJson() {}
 
@@ -31,12 +27,8 @@ final class VolumeJson {
         if (isAnonymous(volume)) {
             labels.put(ANONYMOUS, "");
         }
-        ObjectNode options = texts(json, "Options", volume.options());
-        if (caller.role() == UserRole.VIEWER && options.has("o")) {
-            options.put(
-                    "o",
-                    PASSWORD.matcher(volume.options().getOrDefault("o", "")).replaceAll("$1=(hidden)"));
-        }
+        texts(json, "Options", volume.options());
+        Visible.to(caller, json);
         return json;
     }
 
