@@ -2,12 +2,17 @@ package dev.muster.manager.placement;
 
 import dev.muster.api.Mount;
 import dev.muster.api.Replicas;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
-import dev.muster.api.TaskSpec;
+import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.template.Expansion;
+import dev.muster.api.template.Placeholders;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Volumes whose content stays on the host that a task ran on: the service's later tasks are placed on that host again.
+ * Volumes whose content stays on the host that a task ran on: later tasks of its slot are placed on that host again.
  * Pure.
  */
 public final class HomeVolumes {
@@ -18,12 +23,62 @@ public final class HomeVolumes {
 
     private HomeVolumes() {}
 
-    /** The names of these volumes. */
-    public static Stream<String> of(TaskSpec task) {
-        return task.getContainer().getMountsList().stream()
+    /** The names of these volumes for the tasks of one slot. */
+    public static List<String> of(ServiceRevision revision, long slot) {
+        return sources(revision)
+                .flatMap(source -> name(revision, source, slot).stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Those that no other task of the service uses: all if it has one task at a time, else those that are named after
+     * the slot. The task waits for their node rather than begin with empty ones.
+     */
+    public static List<String> exclusive(ServiceSpec spec, ServiceRevision revision, long slot) {
+        if (spec.hasGlobal() || spec.hasGlobalJob()) {
+            return List.of();
+        }
+        var volumes = of(revision, slot);
+        long atOnce = spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : Replicas.of(spec);
+        if (volumes.isEmpty() || atOnce <= 1) {
+            return volumes;
+        }
+        var ofNext = of(revision, slot + 1);
+        return volumes.stream().filter(volume -> !ofNext.contains(volume)).toList();
+    }
+
+    /** The names of these volumes as the spec has them, with their placeholders. */
+    public static Stream<String> sources(ServiceRevision revision) {
+        return revision.getTask().getContainer().getMountsList().stream()
                 .filter(HomeVolumes::staysWhereItIs)
-                .map(Mount::getSource)
-                .distinct();
+                .map(Mount::getSource);
+    }
+
+    /** The name that a mount's source has in a slot. Empty if it also depends on the node or on the task's id. */
+    public static Optional<String> name(ServiceRevision revision, String source, long slot) {
+        if (!source.contains("{{")) {
+            return Optional.of(source);
+        }
+        try {
+            var name = expand(revision, source, slot, "a");
+            return name.equals(expand(revision, source, slot, "b")) ? Optional.of(name) : Optional.empty();
+        } catch (TemplateFailure _) {
+            // The node will reject the task, and say why.
+            return Optional.empty();
+        }
+    }
+
+    /** @param unknown stands for all that is not known before the task is placed */
+    private static String expand(ServiceRevision revision, String source, long slot, String unknown) {
+        return Expansion.text(
+                source,
+                Placeholders.of(
+                        new Placeholders.ServiceFacts(
+                                revision.getServiceId(), revision.getServiceName(), revision.getServiceLabelsMap()),
+                        new Placeholders.HostFacts(unknown, unknown, unknown, unknown),
+                        new Placeholders.TaskFacts(
+                                unknown, unknown, slot == 0 ? unknown : Long.toUnsignedString(slot))));
     }
 
     private static boolean staysWhereItIs(Mount mount) {
@@ -33,17 +88,5 @@ public final class HomeVolumes {
                 && (driver.getName().isEmpty() || driver.getName().equals(LOCAL_DRIVER))
                 && driver.getOptionsCount() == 0
                 && !Boolean.parseBoolean(mount.getVolume().getLabelsOrDefault(MAY_START_EMPTY, ""));
-    }
-
-    /**
-     * Whether the service has one task at a time: it waits for the node of its volumes rather than begin with empty
-     * ones.
-     */
-    public static boolean waitFor(ServiceSpec spec) {
-        return switch (spec.getModeCase()) {
-            case REPLICATED, MODE_NOT_SET -> Replicas.of(spec) <= 1;
-            case REPLICATED_JOB -> Replicas.maxConcurrent(spec.getReplicatedJob()) <= 1;
-            case GLOBAL, GLOBAL_JOB -> false;
-        };
     }
 }

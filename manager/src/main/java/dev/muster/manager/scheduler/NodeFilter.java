@@ -5,6 +5,7 @@ import dev.muster.api.Network;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Node;
 import dev.muster.api.PortAddresses;
+import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HostAccess;
@@ -72,7 +73,7 @@ record NodeFilter(
     static List<NodeFilter> of(ClusterState state, TaskGroup group, NodeAddresses addresses) {
         var filters = new ArrayList<NodeFilter>();
         filters.add(ready());
-        filters.add(resources(group));
+        filters.add(resources(group.reservations()));
         filters.add(plugins(state, group));
         filters.add(constraints(group));
         filters.add(platforms(group));
@@ -128,8 +129,7 @@ record NodeFilter(
                 (_, _) -> "");
     }
 
-    private static NodeFilter resources(TaskGroup group) {
-        var reserved = group.reservations();
+    static NodeFilter resources(Resources reserved) {
         return new NodeFilter(
                 (candidate, former) -> candidate.covers(reserved, former),
                 false,

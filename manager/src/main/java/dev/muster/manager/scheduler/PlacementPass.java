@@ -9,6 +9,7 @@ import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.placement.Constraint;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.FailureMemory;
+import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Places group after group, each seeing the resources that earlier groups took. Mutable, one thread, one pass. */
@@ -29,6 +31,7 @@ final class PlacementPass {
     private final WaitingReasons reasons;
     private final NodeAddresses addresses;
     private final Candidates candidates;
+    private final VolumeSharers sharers;
     private int room;
 
     /** @param room tasks that it may place or explain */
@@ -39,6 +42,7 @@ final class PlacementPass {
         this.room = room;
         this.candidates = new Candidates(state);
         this.addresses = new NodeAddresses(state);
+        this.sharers = new VolumeSharers(state);
         this.reasons = new WaitingReasons(now, origin, changeSets);
     }
 
@@ -95,38 +99,42 @@ final class PlacementPass {
 
     private void choose(TaskGroup group) {
         var filters = NodeFilter.of(state, group, addresses);
-        var homes = VolumeHomes.of(state, group);
-        var free = new ArrayList<Task>();
+        var free = new ArrayList<VolumeHomes>();
         for (var task : group.tasks()) {
             if (full()) {
                 return;
             }
-            var waitedFor = homes.of(task);
+            var homes = new VolumeHomes(state, group, task);
+            var waitedFor = homes.nodes();
             if (waitedFor.isEmpty()) {
-                free.add(task);
+                free.add(homes);
             } else {
                 bringHome(group, task, homes, waitedFor, filters);
             }
         }
         if (!free.isEmpty()) {
-            spread(group, free, homes, filters);
+            spread(group, free, filters);
         }
     }
 
-    private void spread(TaskGroup group, List<Task> tasks, VolumeHomes homes, List<NodeFilter> filters) {
+    private void spread(TaskGroup group, List<VolumeHomes> tasks, List<NodeFilter> filters) {
         var tree = tree(group, Math.min(room, tasks.size()), filters);
         var shrinking = filters.stream().filter(filter -> !filter.lasting()).toList();
         Predicate<Candidate> fits = candidate -> passes(shrinking, candidate, Optional.empty());
         var left = new ArrayList<Task>();
-        for (var task : tasks) {
+        for (var homes : tasks) {
             if (full()) {
                 return;
             }
+            var task = homes.task();
             var former = Candidate.formerOf(state, task);
-            var place = homes.preferred(task)
-                    .flatMap(home -> candidates.of(home.getId()))
-                    .filter(home -> home.activeOf(group.serviceId()) == 0 && !tree.avoids(home))
-                    .filter(home -> passes(filters, home, former.filter(before -> isOn(before, home))))
+            var others = sharers.of(group.revision(), task.getSlot(), homes.exclusive());
+            var place = beside(others, filters, former)
+                    .or(() -> homes.preferred()
+                            .flatMap(home -> candidates.of(home.getId()))
+                            .filter(home -> home.activeOf(group.serviceId()) == 0 && !tree.avoids(home))
+                            .filter(home -> passes(filters, home, former.filter(before -> isOn(before, home)))))
+                    .or(() -> fittingAll(group, others, filters))
                     .orElseGet(() -> best(tree, fits, filters, former));
             if (place == null) {
                 left.add(task);
@@ -137,15 +145,47 @@ final class PlacementPass {
             boolean alone = former.isEmpty() || passes(shrinking, place, Optional.empty());
             assign(
                     group,
-                    homes.noted(task, place.node()),
+                    homes.noted(place.node(), others),
                     place,
                     alone ? Optional.empty() : former,
                     "scheduler assigned task to node");
             tree.placed(place);
+            sharers.placed(group.serviceId(), homes.exclusive(), place.node().getId());
         }
         if (!left.isEmpty()) {
             explain(left, Explanation.of(filters, candidates.all(), Optional.empty()));
         }
+    }
+
+    /** The node of a task that shares a volume with this one, or the node to which its own volumes will take it. */
+    private Optional<Candidate> beside(List<Sharer> others, List<NodeFilter> filters, Optional<Task> former) {
+        return Stream.concat(
+                        others.stream().flatMap(other -> other.nodeId().stream()),
+                        others.stream()
+                                .flatMap(other -> other.volumes().stream())
+                                .flatMap(volume -> state.nodesWithVolume(volume).stream()))
+                .flatMap(id -> candidates.of(id).stream())
+                .filter(there -> passes(filters, there, former.filter(before -> isOn(before, there))))
+                .findFirst();
+    }
+
+    /** For the first of the tasks that share a volume: the best node to which the others can follow. */
+    private Optional<Candidate> fittingAll(TaskGroup group, List<Sharer> others, List<NodeFilter> filters) {
+        if (others.isEmpty() || others.stream().anyMatch(other -> other.nodeId().isPresent())) {
+            return Optional.empty();
+        }
+        var all = new ArrayList<>(filters);
+        var reserved = group.reservations().toBuilder();
+        for (var other : others) {
+            var following = new TaskGroup(other.revision(), List.of());
+            all.addAll(NodeFilter.of(state, following, addresses));
+            reserved.setNanoCpus(
+                            reserved.getNanoCpus() + following.reservations().getNanoCpus())
+                    .setMemoryBytes(
+                            reserved.getMemoryBytes() + following.reservations().getMemoryBytes());
+        }
+        all.add(NodeFilter.resources(reserved.build()));
+        return tree(group, 1, all).best(_ -> true);
     }
 
     private static boolean isOn(Task task, Candidate candidate) {
@@ -170,10 +210,11 @@ final class PlacementPass {
                 boolean alone = former.isEmpty() || passes(filters, home, Optional.empty());
                 assign(
                         group,
-                        homes.noted(task, home.node()),
+                        homes.noted(home.node(), List.of()),
                         home,
                         alone ? Optional.empty() : former,
                         "scheduler assigned task to the node with its volume");
+                sharers.placed(group.serviceId(), homes.exclusive(), home.node().getId());
                 return;
             }
         }

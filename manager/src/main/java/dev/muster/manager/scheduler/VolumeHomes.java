@@ -1,11 +1,11 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.Node;
-import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Where the named volumes of a group have content. A volume is on one node: on any other the service would begin with
- * an empty one. A service with one task at a time waits for the node that its volumes are on, since an empty database
- * that takes new data does more harm than a database that is down. A service with several tasks has a volume on each
- * node anyway: a new task goes back to where its slot was, if it can, else wherever there is room. Pure.
+ * Where the named volumes of a task have content. A volume is on one node: on any other the task would begin with an
+ * empty one. A task waits for the node of the volumes that it alone uses in its service, since an empty database that
+ * takes new data does more harm than a database that is down. A volume that all replicas mount is on each node anyway:
+ * a new task goes back to where its slot was, if it can, else wherever there is room. Pure.
  */
 final class VolumeHomes {
     /** How many nodes and volumes a text names; limited because the text is stored with the task. */
@@ -26,30 +26,41 @@ final class VolumeHomes {
 
     private final ClusterState state;
     private final TaskGroup group;
-    private final List<String> volumes;
-    private final boolean single;
+    private final Task task;
+    private final List<String> all;
+    private final List<String> exclusive;
 
-    private VolumeHomes(ClusterState state, TaskGroup group) {
+    /** Those that decide where the task goes. */
+    private final List<String> volumes;
+
+    VolumeHomes(ClusterState state, TaskGroup group, Task task) {
         this.state = state;
         this.group = group;
-        this.volumes = HomeVolumes.of(group.revision().getTask()).toList();
-        this.single = !volumes.isEmpty()
-                && state.service(group.serviceId())
-                        .map(Service::getSpec)
-                        .filter(HomeVolumes::waitFor)
-                        .isPresent();
+        this.task = task;
+        this.all = HomeVolumes.of(group.revision(), task.getSlot());
+        this.exclusive = all.isEmpty()
+                ? all
+                : state.service(group.serviceId())
+                        .map(service -> HomeVolumes.exclusive(service.getSpec(), group.revision(), task.getSlot()))
+                        .orElse(List.of());
+        this.volumes = exclusive.isEmpty() ? all : exclusive;
     }
 
-    static VolumeHomes of(ClusterState state, TaskGroup group) {
-        return new VolumeHomes(state, group);
+    Task task() {
+        return task;
+    }
+
+    /** See {@link HomeVolumes#exclusive}. */
+    List<String> exclusive() {
+        return exclusive;
     }
 
     /** The nodes that have the task's volumes; the task waits for one of them. Empty if it can start anywhere. */
-    List<Node> of(Task task) {
-        if (!single) {
+    List<Node> nodes() {
+        if (exclusive.isEmpty()) {
             return List.of();
         }
-        var last = last(task).flatMap(former -> state.node(former.getNodeId()));
+        var last = last().flatMap(former -> state.node(former.getNodeId()));
         if (last.isPresent()) {
             // Data on other nodes is older. If this node has none, it was removed, or the node's version does not
             // report volumes.
@@ -67,10 +78,10 @@ final class VolumeHomes {
     }
 
     /** For a service with several tasks: the node on which the task's slot left data that the task can reuse. */
-    Optional<Node> preferred(Task task) {
+    Optional<Node> preferred() {
         return volumes.isEmpty()
                 ? Optional.empty()
-                : last(task).flatMap(former -> state.node(former.getNodeId())).filter(this::hasSome);
+                : last().flatMap(former -> state.node(former.getNodeId())).filter(this::hasSome);
     }
 
     private boolean hasSome(Node node) {
@@ -82,27 +93,43 @@ final class VolumeHomes {
     }
 
     /** The last task of the slot that was given a node and had one of the volumes. */
-    private Optional<Task> last(Task task) {
+    private Optional<Task> last() {
         return state.tasksBySlot(group.serviceId(), task.getSlot()).stream()
                 .filter(other -> !other.getId().equals(task.getId())
                         && !other.getNodeId().isEmpty())
-                .filter(other -> HomeVolumes.of(state.revision(other).getTask()).anyMatch(volumes::contains))
+                .filter(other -> HomeVolumes.of(state.revision(other), other.getSlot()).stream()
+                        .anyMatch(volumes::contains))
                 .max(Comparator.comparing(
                         other -> Timestamps.instant(other.getMeta().getCreatedAt())));
     }
 
     /** The task with a note for users, if its volumes on this node may not hold the data that they expect. */
-    Task noted(Task task, Node node) {
+    Task noted(Node node, List<Sharer> sharers) {
         if (volumes.isEmpty() || !node.getDescription().getTellsVolumes()) {
             return task;
         }
-        var last = last(task);
+        var last = last();
         boolean removed = last.isPresent() && state.node(last.get().getNodeId()).isEmpty();
-        var note = volumes.stream()
-                .flatMap(volume -> note(volume, node, last.isPresent(), removed).stream())
+        var note = all.stream()
+                .flatMap(volume ->
+                        note(volume, node, last.isPresent(), removed).or(() -> apart(volume, node, sharers)).stream())
                 .limit(MOST_NAMED)
                 .collect(Collectors.joining("; "));
         return note.isEmpty() ? task : task.toBuilder().setPlacementNote(note).build();
+    }
+
+    private Optional<String> apart(String volume, Node node, List<Sharer> sharers) {
+        return sharers.stream()
+                .filter(sharer -> sharer.volumes().contains(volume))
+                .flatMap(sharer -> sharer
+                        .nodeId()
+                        .filter(id -> !id.equals(node.getId()))
+                        .flatMap(state::node)
+                        .map(other -> "volume " + volume + " is not shared with "
+                                + sharer.revision().getServiceName() + ", which has its own on "
+                                + FilterDetails.name(other))
+                        .stream())
+                .findFirst();
     }
 
     private Optional<String> note(String volume, Node node, boolean ranBefore, boolean removed) {
@@ -119,6 +146,7 @@ final class VolumeHomes {
                             ? Optional.of("empty volume " + volume + ": the node that it was on is removed")
                             : Optional.empty();
         }
+        boolean single = exclusive.contains(volume);
         if (single && removed) {
             return Optional.of("old volume " + volume + ": the node that had it last is removed");
         }

@@ -329,7 +329,7 @@ public final class ClusterState {
         return indexes.addresses().of(networkId);
     }
 
-    /** Services whose current spec names the network, secret or config, pending deletion or not, by id. */
+    /** Services whose current spec has the network, secret, config or volume (by name), pending deletion or not. */
     public SortedMap<String, Service> servicesUsing(ObjectKey key) {
         return indexes.references().users().at(key);
     }

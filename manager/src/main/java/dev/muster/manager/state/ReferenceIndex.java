@@ -2,6 +2,7 @@ package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
 import dev.muster.api.Kind;
+import dev.muster.api.Mount;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -63,12 +64,12 @@ record ReferenceIndex(
         }
         var newUsers = users;
         if (before instanceof Service service) {
-            for (var used : references(service)) {
+            for (var used : used(service)) {
                 newUsers = newUsers.minus(used, service.getId());
             }
         }
         if (after instanceof Service service) {
-            for (var used : references(service)) {
+            for (var used : used(service)) {
                 newUsers = newUsers.plus(used, service.getId(), service);
             }
         }
@@ -110,6 +111,15 @@ record ReferenceIndex(
                         NameKey.of(kind, Names.withoutVersion(name) + "@"),
                         new NameKey(kind, Names.key(Names.withoutVersion(name)) + VERSIONS_END))
                 .values();
+    }
+
+    /** What the service refers to, and its volumes, which are no stored objects. */
+    private static SortedSet<ObjectKey> used(Service service) {
+        var keys = references(service);
+        service.getSpec().getTask().getContainer().getMountsList().stream()
+                .filter(mount -> mount.getType() == Mount.Type.VOLUME)
+                .forEach(mount -> add(keys, Kind.KIND_VOLUME, mount.getSource()));
+        return keys;
     }
 
     /** The networks, secrets and configs that the service's current spec names. */

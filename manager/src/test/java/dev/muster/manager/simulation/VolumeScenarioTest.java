@@ -10,8 +10,11 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services whose volumes hold data. */
 class VolumeScenarioTest {
@@ -249,5 +252,91 @@ class VolumeScenarioTest {
         cluster.run(LONG);
         assertThat(running()).containsExactly("node1", "node2");
         assertThat(notes()).containsExactly("empty volume dbdata: there is data on " + home);
+    }
+
+    private static ServiceSpec.Builder mounting(String name, long replicas, String... volumes) {
+        var spec = Specs.replicated(name, replicas);
+        for (var volume : volumes) {
+            spec.getTaskBuilder()
+                    .getContainerBuilder()
+                    .addMountsBuilder()
+                    .setType(Mount.Type.VOLUME)
+                    .setSource(volume)
+                    .setTarget("/" + volume);
+        }
+        return spec;
+    }
+
+    /** The nodes of the running tasks, by slot. */
+    private List<String> nodes(String service) {
+        return cluster.tasks(service).stream()
+                .filter(task -> TaskStates.active(task) && task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .sorted(Comparator.comparingLong(Task::getSlot))
+                .map(Task::getNodeId)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db-{{.Task.Slot}}", "{{.Service.Name}}-{{ .Task.Slot }}"})
+    void eachReplicaFindsTheVolumeOfItsSlotAndWaitsForItsNode(String source) {
+        cluster.nodes(4);
+        tells("node3", "db-1");
+        tells("node1", "db-2", "db-3");
+        tells("node2", "common");
+        cluster.create(mounting("db", 3, source, "common"));
+        cluster.run(LONG);
+        assertThat(nodes("db")).containsExactly("node3", "node1", "node1");
+
+        cluster.availability("node3", Availability.AVAILABILITY_DRAIN);
+        cluster.run(LONG);
+        assertThat(reasons()).singleElement().asString().contains("volume db-1 is on node3");
+        cluster.availability("node3", Availability.AVAILABILITY_ACTIVE);
+        cluster.update("db", spec -> Specs.image(spec, "db:2"));
+        cluster.run(LONG);
+        assertThat(nodes("db")).containsExactly("node3", "node1", "node1");
+    }
+
+    @Test
+    void aSingleTaskFindsAVolumeThatIsNamedAfterItsService() {
+        cluster.nodes(3);
+        tells("node3", "db-data");
+        cluster.create(mounting("db", 1, "{{.Service.Name}}-data"));
+        cluster.run(LONG);
+        assertThat(running()).containsExactly("node3");
+    }
+
+    @Test
+    void servicesThatShareNewVolumesStartOnOneNodeThatFitsThemAll() {
+        cluster.nodes(4);
+        label("node3", "database");
+        cluster.create(mounting("web", 1, "files"));
+        cluster.create(mounting("backup", 1, "dumps"));
+        cluster.create(mounting("php", 1, "files", "dumps"));
+        cluster.create(Specs.constrained(mounting("db", 1, "dumps"), "node.labels.type==database"));
+        cluster.run(LONG);
+        assertThat(List.of("web", "backup", "php", "db"))
+                .flatMap(this::nodes)
+                .containsExactly("node3", "node3", "node3", "node3");
+    }
+
+    @Test
+    void aServiceJoinsTheTaskThatHasMountedItsVolumeButNotWrittenYet() {
+        cluster.nodes(3);
+        cluster.create(mounting("db", 2, "db-{{.Task.Slot}}"));
+        cluster.run(LONG);
+        cluster.create(mounting("backup", 2, "db-{{.Task.Slot}}"));
+        cluster.run(LONG);
+        assertThat(nodes("backup")).hasSize(2).isEqualTo(nodes("db"));
+    }
+
+    @Test
+    void servicesThatCannotShareTheirVolumeRunAndSaySo() {
+        cluster.nodes(2);
+        List.of("node1", "node2").forEach(this::tells);
+        cluster.create(Specs.constrained(mounting("php", 1, "files"), "node.id==node1"));
+        cluster.run(LONG);
+        cluster.create(Specs.constrained(mounting("db", 1, "files"), "node.id==node2"));
+        cluster.run(LONG);
+        assertThat(notes()).containsExactly("volume files is not shared with php, which has its own on node1");
     }
 }

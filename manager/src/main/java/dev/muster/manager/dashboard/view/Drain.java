@@ -78,11 +78,12 @@ public record Drain(String title, String summary, List<Effect> effects, String b
 
     /** The volume that keeps a service from starting on another node; empty if there is none. */
     private static Optional<String> heldBy(ClusterState state, Node leaving, Service service) {
-        return HomeVolumes.waitFor(service.getSpec())
-                ? HomeVolumes.of(service.getSpec().getTask())
-                        .filter(volume -> state.nodesWithVolume(volume).contains(leaving.getId()))
-                        .findFirst()
-                : Optional.empty();
+        return state.tasksByNode(leaving.getId()).values().stream()
+                .filter(task -> TaskStates.active(task) && task.getServiceId().equals(service.getId()))
+                .flatMap(
+                        task -> HomeVolumes.exclusive(service.getSpec(), state.revision(task), task.getSlot()).stream())
+                .filter(volume -> state.nodesWithVolume(volume).contains(leaving.getId()))
+                .findFirst();
     }
 
     private static Effect effect(ClusterState state, Node leaving, Service service, long there) {

@@ -1,0 +1,94 @@
+package dev.muster.manager.scheduler;
+
+import dev.muster.api.Kind;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.Task;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the tasks of other services that share a task's volumes. They see each other's files only on one node, and no
+ * node reports a volume before it has content. Mutable, one thread, one pass.
+ */
+final class VolumeSharers {
+    /** Bounds the work for one task, also if thousands of services name the same volume. */
+    private static final int MAX_SERVICES = 32;
+
+    /**
+     * A task of another service, which need not exist yet.
+     *
+     * @param volumes those that no other task of its service uses
+     * @param nodeId where it is, or was last; empty if it has not been placed
+     */
+    record Sharer(ServiceRevision revision, List<String> volumes, Optional<String> nodeId) {}
+
+    private record Key(String serviceId, List<String> volumes) {}
+
+    private final ClusterState state;
+    private final Map<Key, String> placed = new HashMap<>();
+
+    VolumeSharers(ClusterState state) {
+        this.state = state;
+    }
+
+    /** Remembers a placement of this pass, which the state does not show yet. */
+    void placed(String serviceId, List<String> volumes, String nodeId) {
+        if (!volumes.isEmpty()) {
+            placed.put(new Key(serviceId, volumes), nodeId);
+        }
+    }
+
+    /** First those that share these volumes, then those that share other volumes with them, and so on. */
+    List<Sharer> of(ServiceRevision revision, long slot, List<String> volumes) {
+        var found = new ArrayList<Sharer>();
+        if (!volumes.isEmpty()) {
+            var seen = new HashSet<>(Set.of(revision.getServiceId()));
+            add(new Sharer(revision, volumes, Optional.empty()), slot, seen, found);
+            for (int i = 0; i < found.size() && found.size() < MAX_SERVICES; i++) {
+                add(found.get(i), slot, seen, found);
+            }
+        }
+        return found;
+    }
+
+    private void add(Sharer from, long slot, Set<String> seen, List<Sharer> found) {
+        var services = HomeVolumes.sources(from.revision())
+                .flatMap(source -> state.servicesUsing(new ObjectKey(Kind.KIND_VOLUME, source)).values().stream()
+                        .limit(MAX_SERVICES))
+                .toList();
+        for (var service : services) {
+            if (!service.getPendingDelete() && !seen.contains(service.getId())) {
+                var revision =
+                        state.revision(service.getId(), service.getRevision()).orElseThrow();
+                var volumes = HomeVolumes.exclusive(service.getSpec(), revision, slot);
+                if (volumes.stream().anyMatch(from.volumes()::contains)) {
+                    seen.add(service.getId());
+                    found.add(new Sharer(revision, volumes, node(service, slot, volumes)));
+                }
+            }
+        }
+    }
+
+    private Optional<String> node(Service service, long slot, List<String> volumes) {
+        var slots = state.slots(service.getId());
+        // The only task of a service may be in any slot.
+        var tasks = slots.size() == 1 ? slots.get(slots.firstKey()).values() : state.tasksBySlot(service.getId(), slot);
+        return Optional.ofNullable(placed.get(new Key(service.getId(), volumes)))
+                .or(() -> tasks.stream()
+                        .filter(task -> !task.getNodeId().isEmpty())
+                        .max(Comparator.comparing(
+                                task -> Timestamps.instant(task.getMeta().getCreatedAt())))
+                        .map(Task::getNodeId));
+    }
+}
