@@ -81,7 +81,7 @@ class StackConfigTest {
             networks: {n: {attachable: true}}
             x-b: 2
             """;
-        assertThat(Stacks.of(earlier, later).config()).isEqualTo(Stacks.resource("merged.config.yml"));
+        assertThat(Stacks.of(earlier, later).strict().config()).isEqualTo(Stacks.resource("merged.config.yml"));
     }
 
     @Test

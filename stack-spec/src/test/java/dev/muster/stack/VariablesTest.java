@@ -35,14 +35,24 @@ class VariablesTest {
     }
 
     @Test
-    void anEmptyVariableOfALaterFileKeepsTheEarlierValue() {
+    void inStockFilesAnEmptyVariableKeepsTheEarlierValue() {
         String earlier = "services: {a: {image: x, environment: {MODE: live, LEVEL: info, C: d}, labels: {l: m}}}";
         String later = "services: {a: {environment: {MODE: \"${NOT_SET}\", LEVEL: '', C: e}, labels: {l: ''}}}";
-        assertThat(Stacks.of(earlier, later).web().getTask().getContainer().getEnvList())
+        assertThat(Stacks.of(earlier, later)
+                        .strict()
+                        .web()
+                        .getTask()
+                        .getContainer()
+                        .getEnvList())
                 .containsExactly("C=e", "LEVEL=info", "MODE=live");
-        assertThat(Stacks.of(earlier, later).web().getTask().getContainer().getLabelsOrThrow("l"))
+        assertThat(Stacks.of(earlier, later)
+                        .strict()
+                        .web()
+                        .getTask()
+                        .getContainer()
+                        .getLabelsOrThrow("l"))
                 .isEmpty();
-        assertThat(Stacks.of(earlier, later).parsed().warnings())
+        assertThat(Stacks.of(earlier, later).strict().parsed().warnings())
                 .contains("f2.yml:1:57: LEVEL is empty, so it keeps its value from f1.yml:1:59");
     }
 

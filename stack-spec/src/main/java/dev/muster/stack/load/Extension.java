@@ -73,7 +73,8 @@ final class Extension {
         if (!path.isEmpty()) {
             base = withAbsoluteEnvFiles(base, other.get().surroundings());
         }
-        return FileMerge.extend(cleared(file, name, base), own);
+        return FileMerge.extend(
+                cleared(file, name, base), own, file.surroundings().warnings());
     }
 
     private static Value.Mapping services(Loaded file) {

@@ -1,6 +1,7 @@
 package dev.muster.stack.load;
 
 import dev.muster.api.LetterCase;
+import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,11 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Merges stack files in the long form; later files override earlier ones. Services merge key by key: lists are
- * appended, or merged by the keys that identify their items; a value that is zero or empty does not replace one that is
- * not. The other sections' entries are replaced whole.
+ * appended, or merged by the keys that identify their items. The other sections' entries are replaced whole. In stock
+ * stack files, a value that is false, zero or empty does not replace another one; each such value gets a warning.
  */
 public final class FileMerge {
 
@@ -23,7 +25,7 @@ public final class FileMerge {
     /** Mappings with keys of the user's choice: here an empty text is a value like any other. */
     private static final Set<String> FREE = Set.of("labels", "sysctls", "options", "driver_opts");
 
-    /** Variables: an empty text does not replace another value, as for the keys of a service. */
+    /** Variables: an empty text is treated as for the keys of a service. */
     private static final Set<String> VARIABLES = Set.of("environment", "args");
 
     /** The keys for which 0 differs from an absent value. */
@@ -42,16 +44,13 @@ public final class FileMerge {
         this.literal = literal;
     }
 
-    public static Value.Mapping merge(Value.Mapping earlier, Value.Mapping later, List<String> warnings) {
-        return new FileMerge(warnings, false).merge(earlier, later);
+    public static Value.Mapping merge(Value.Mapping earlier, Value.Mapping later, Surroundings surroundings) {
+        return new FileMerge(surroundings.warnings(), surroundings.dialect() == Dialect.COMPOSE).merge(earlier, later);
     }
 
-    /**
-     * Merges a service over the one that it extends. Here every value of the service counts, even if it is zero or
-     * empty.
-     */
-    static Value.Mapping extend(Value.Mapping extended, Value.Mapping service) {
-        return new FileMerge(new ArrayList<>(), true).mappings(extended, service);
+    /** Merges a service over the one that it extends. */
+    static Value.Mapping extend(Value.Mapping extended, Value.Mapping service, List<String> warnings) {
+        return new FileMerge(warnings, true).mappings(extended, service);
     }
 
     private Value.Mapping merge(Value.Mapping earlier, Value.Mapping later) {
@@ -99,6 +98,7 @@ public final class FileMerge {
         if (earlier instanceof Value.Mapping old && later instanceof Value.Mapping added) {
             return switch (name) {
                 case "logging" -> logging(old, added);
+                case "healthcheck" -> mappings(literal ? withoutOpposite(old, added) : old, added);
                 case "networks" -> networks(old, added);
                 case "ulimits" -> entries(old, added);
                 default ->
@@ -108,9 +108,32 @@ public final class FileMerge {
             };
         }
         if (earlier instanceof Value.Sequence old && later instanceof Value.Sequence added) {
-            return added.items().isEmpty() ? old : sequences(name, old, added);
+            return added.items().isEmpty() && !(literal && WHOLE.contains(name))
+                    ? kept(name, old, added)
+                    : sequences(name, old, added);
         }
-        return later.isNull() || (!literal && isNothing(name, later)) ? earlier : later;
+        if (later.isNull()) {
+            return earlier;
+        }
+        return !literal && isNothing(name, later) ? kept(name, earlier, later) : later;
+    }
+
+    private Value kept(String name, Value earlier, Value later) {
+        if (!earlier.bare().equals(later.bare())) {
+            String value =
+                    later instanceof Value.Scalar scalar && !scalar.text().isEmpty() ? scalar.text() : "empty";
+            warnings.add(later.at() + ": " + name + " is " + value + ", so it keeps its value from " + earlier.at()
+                    + (literal ? " (write !reset [] to remove it)" : ""));
+        }
+        return earlier;
+    }
+
+    /** A later {@code disable: true} replaces the test, and a later test switches the check on again. */
+    private static Value.Mapping withoutOpposite(Value.Mapping earlier, Value.Mapping later) {
+        if (later.flag("disable")) {
+            return earlier.without("test");
+        }
+        return later.find("test").isPresent() ? earlier.without("disable") : earlier;
     }
 
     private static boolean isNothing(String name, Value value) {
@@ -126,19 +149,46 @@ public final class FileMerge {
         };
     }
 
-    private static Value sequences(String name, Value.Sequence earlier, Value.Sequence later) {
+    private Value sequences(String name, Value.Sequence earlier, Value.Sequence later) {
         return switch (name) {
             case "ports" -> keyed(earlier, later, Port::of);
             case "volumes" -> keyed(earlier, later, volume -> volume.text("target"));
-            case "secrets", "configs" -> keyed(earlier, later, reference -> reference.text("source"));
+            case "secrets", "configs" ->
+                keyed(notReplaced(name, earlier, later), later, reference -> reference.text("source"));
             default -> {
                 if (WHOLE.contains(name)) {
                     yield later;
                 }
-                List<Value> all = new ArrayList<>(earlier.items());
+                List<Value> all =
+                        new ArrayList<>(notReplaced(name, earlier, later).items());
                 all.addAll(later.items());
                 yield new Value.Sequence(earlier.at(), all);
             }
+        };
+    }
+
+    /** The earlier items that no later item replaces. Stock stack files keep all. */
+    private Value.Sequence notReplaced(String name, Value.Sequence earlier, Value.Sequence later) {
+        Set<Object> replaced =
+                later.items().stream().map(item -> identity(name, item)).collect(Collectors.toSet());
+        return new Value.Sequence(
+                earlier.at(),
+                earlier.items().stream()
+                        .filter(item -> !literal || !replaced.contains(identity(name, item)))
+                        .toList());
+    }
+
+    /** What an item of this list is about: a host's name, a path in the container, an option. */
+    private static Object identity(String list, Value item) {
+        if (item instanceof Value.Mapping file && (list.equals("secrets") || list.equals("configs"))) {
+            return file.text(file.text("target").isEmpty() ? "source" : "target");
+        }
+        String[] parts = item instanceof Value.Scalar scalar ? scalar.text().split(":", -1) : new String[] {""};
+        return switch (list) {
+            case "extra_hosts", "tmpfs" -> parts[0];
+            case "security_opt", "dns_opt" -> parts[0].split("=", -1)[0];
+            case "devices" -> parts.length > 1 && parts[1].startsWith("/") ? parts[1] : parts[0];
+            default -> item.bare();
         };
     }
 
@@ -187,14 +237,14 @@ public final class FileMerge {
         Map<String, Value.Field> variables = new LinkedHashMap<>(earlier.fields());
         later.fields()
                 .forEach((name, field) -> variables.merge(name, field, (old, added) -> {
-                    boolean kept = !literal
-                            && later.text(name).isEmpty()
-                            && !earlier.text(name).isEmpty();
-                    if (kept && !added.value().isNull()) {
-                        warnings.add(added.value().at() + ": " + name + " is empty, so it keeps its value from "
-                                + old.value().at());
+                    if (added.value().isNull()) {
+                        return old;
                     }
-                    return kept || added.value().isNull() ? old : added;
+                    return !literal
+                                    && later.text(name).isEmpty()
+                                    && !earlier.text(name).isEmpty()
+                            ? new Value.Field(old.key(), kept(name, old.value(), added.value()))
+                            : added;
                 }));
         return new Value.Mapping(earlier.at(), variables);
     }

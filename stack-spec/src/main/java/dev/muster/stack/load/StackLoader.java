@@ -71,7 +71,7 @@ public final class StackLoader {
             }
             merged = merged == null
                     ? file.get()
-                    : FileMerge.merge(loaded.get().replacements().clear(merged), file.get(), surroundings.warnings());
+                    : FileMerge.merge(loaded.get().replacements().clear(merged), file.get(), surroundings);
         }
         return Optional.ofNullable(merged);
     }
