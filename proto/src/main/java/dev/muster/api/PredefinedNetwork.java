@@ -33,6 +33,13 @@ public enum PredefinedNetwork {
                 .findFirst();
     }
 
+    /** Those that the service is in. */
+    public static List<PredefinedNetwork> of(ServiceSpec spec) {
+        return spec.getTask().getNetworksList().stream()
+                .flatMap(config -> of(config.getTarget()).stream())
+                .toList();
+    }
+
     public static boolean is(Network network) {
         return of(network.getId()).isPresent();
     }

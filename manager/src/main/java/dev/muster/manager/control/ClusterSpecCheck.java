@@ -3,6 +3,7 @@ package dev.muster.manager.control;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.Subnet;
+import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.settings.ClusterSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class ClusterSpecCheck {
             throw ControlFailure.invalid(
                     "invalid number of log entries for slow followers: at most " + MOST_SNAPSHOT_ENTRIES);
         }
-        ServiceSpecCheck.log(wanted.getLogDriver());
+        ControlFailure.check(() -> ServiceSpecCheck.log(wanted.getLogDriver()));
     }
 
     /** Checks the settings that are fixed when a cluster is created. Throws {@link ControlFailure}. */

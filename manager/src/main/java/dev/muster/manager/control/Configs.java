@@ -14,6 +14,7 @@ import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.RemoveConfigResponse;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateConfigResponse;
+import dev.muster.api.check.PayloadCheck;
 import dev.muster.manager.state.ObjectKey;
 import java.time.InstantSource;
 import java.util.Set;
@@ -41,7 +42,7 @@ public final class Configs {
 
     public CreateConfigResponse create(CreateConfigRequest request) {
         var spec = request.getSpec();
-        PayloadCheck.config(spec);
+        ControlFailure.check(() -> PayloadCheck.config(spec));
         var config = Config.newBuilder().setId(Ids.create(random)).setSpec(spec).build();
         var written = transactions.write("CreateConfig", Config.class, (state, changes) -> {
             var name = spec.getAnnotations().getName();
@@ -117,7 +118,7 @@ public final class Configs {
                 throw ControlFailure.outOfSequence();
             }
             var wanted = wanted(config.getSpec(), request.getSpec());
-            PayloadCheck.config(wanted);
+            ControlFailure.check(() -> PayloadCheck.config(wanted));
             var versions = new PayloadVersions(state, changes);
             var current = versions.put(
                     new Payload(config),

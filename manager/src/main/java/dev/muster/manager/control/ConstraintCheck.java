@@ -1,37 +1,14 @@
 package dev.muster.manager.control;
 
-import dev.muster.api.LetterCase;
 import dev.muster.api.Placement;
-import dev.muster.manager.placement.Constraint;
+import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
-import java.util.Set;
 
-/**
- * Checks placement constraints and preferences. Constraints on keys that no node can have are refused, whereas swarm
- * lets the tasks wait forever. Pure.
- */
+/** Warnings about placement constraints and preferences. Pure. */
 final class ConstraintCheck {
-    private static final Set<String> KEYS =
-            Set.of("node.id", "node.hostname", "node.ip", "node.role", "node.platform.os", "node.platform.arch");
-    private static final List<String> LABELS = List.of("node.labels.", "engine.labels.");
-
     private ConstraintCheck() {}
-
-    static void check(List<String> constraints) {
-        Constraints.problem(constraints).ifPresent(problem -> {
-            throw ControlFailure.invalid(problem);
-        });
-        for (var constraint : constraints) {
-            var key = Constraint.parse(constraint).key();
-            if (!known(LetterCase.lower(key))) {
-                throw ControlFailure.invalid("unknown constraint '" + key + "' in '" + constraint
-                        + "': expected node.id, node.hostname, node.ip, node.role, node.platform.os,"
-                        + " node.platform.arch, node.labels.NAME or engine.labels.NAME");
-            }
-        }
-    }
 
     /**
      * Returns a warning for each preference that has no effect. Preferences spread tasks over label values; spreading
@@ -39,7 +16,7 @@ final class ConstraintCheck {
      */
     static List<String> withoutEffect(Placement placement) {
         return placement.getSpreadList().stream()
-                .filter(descriptor -> !isLabel(LetterCase.lower(descriptor)))
+                .filter(descriptor -> !ConstraintSyntax.isLabel(descriptor))
                 .map(descriptor -> "the placement preference 'spread=" + descriptor + "' has no effect: expected"
                         + " spread=node.labels.NAME or"
                         + " spread=engine.labels.NAME;"
@@ -68,13 +45,5 @@ final class ConstraintCheck {
     private static boolean isMet(ClusterState state, List<String> expressions) {
         var constraints = Constraints.of(expressions);
         return state.nodes().values().stream().anyMatch(constraints::matches);
-    }
-
-    private static boolean known(String key) {
-        return KEYS.contains(key) || isLabel(key);
-    }
-
-    private static boolean isLabel(String key) {
-        return LABELS.stream().anyMatch(prefix -> key.startsWith(prefix) && key.length() > prefix.length());
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.control;
 
+import dev.muster.api.check.SpecFailure;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 
@@ -13,6 +14,15 @@ public final class ControlFailure extends RpcFailure {
 
     public static ControlFailure invalid(String message) {
         return new ControlFailure(RpcCode.INVALID_ARGUMENT, message);
+    }
+
+    /** Runs a check of a spec, and refuses the request if it fails. */
+    static void check(Runnable check) {
+        try {
+            check.run();
+        } catch (SpecFailure e) {
+            throw new ControlFailure(e.code(), e.text());
+        }
     }
 
     static ControlFailure notFound(String what, String reference) {

@@ -1,6 +1,5 @@
 package dev.muster.manager.control;
 
-import dev.muster.api.Dependency;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
@@ -9,7 +8,6 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,24 +32,6 @@ record DependencyCheck(Function<String, Optional<ServiceSpec>> services) {
             }
         }
         return new DependencyCheck(name -> Optional.ofNullable(byName.get(Names.key(name))));
-    }
-
-    /** Checks the spec in isolation, without other services. */
-    static void check(ServiceSpec spec) {
-        var seen = new HashSet<String>();
-        for (var dependency : spec.getDependenciesList()) {
-            var name = dependency.getService();
-            Names.problemOfService(name).ifPresent(problem -> {
-                throw ControlFailure.invalid("the service waits for \"" + name + "\": " + problem);
-            });
-            if (!seen.add(Names.key(name))) {
-                throw ControlFailure.invalid("the service waits for " + name + " twice: list it only once");
-            }
-            if (dependency.getCondition() == Dependency.Condition.UNRECOGNIZED) {
-                throw ControlFailure.invalid(
-                        "the service waits for " + name + " in a way that this manager does not know");
-            }
-        }
     }
 
     /** @param stored the current spec; empty if the service is new */

@@ -21,6 +21,7 @@ import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveNetworkResponse;
 import dev.muster.api.Service;
 import dev.muster.api.Subnet;
+import dev.muster.api.check.NetworkSpecCheck;
 import dev.muster.manager.placement.AddressSpace;
 import dev.muster.manager.placement.HostNetworks;
 import dev.muster.manager.placement.Ipv6Subnets;
@@ -51,7 +52,7 @@ public final class Networks {
     }
 
     public CreateNetworkResponse create(CreateNetworkRequest request) {
-        NetworkSpecCheck.check(request.getSpec());
+        ControlFailure.check(() -> NetworkSpecCheck.check(request.getSpec()));
         var id = Ids.create(random);
         var written = transactions.write("CreateNetwork", Network.class, (state, changes) -> {
             var network = created(state, id, request.getSpec());

@@ -14,6 +14,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretReference;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -79,8 +80,7 @@ final class References {
                 .addAllSecrets(secrets(spec.getTask().getContainer()))
                 .clearConfigs()
                 .addAllConfigs(configs(spec.getTask().getContainer()));
-        ContainerSpecCheck.secrets(container.getSecretsList());
-        ContainerSpecCheck.configs(container.getConfigsList());
+        ControlFailure.check(() -> ContainerSpecCheck.references(container.build()));
         return resolved.build();
     }
 

@@ -14,6 +14,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateSecretResponse;
+import dev.muster.api.check.PayloadCheck;
 import dev.muster.manager.state.ObjectKey;
 import java.time.InstantSource;
 import java.util.Set;
@@ -36,7 +37,7 @@ public final class Secrets {
 
     public CreateSecretResponse create(CreateSecretRequest request) {
         var spec = request.getSpec();
-        PayloadCheck.secret(spec);
+        ControlFailure.check(() -> PayloadCheck.secret(spec));
         var secret = Secret.newBuilder().setId(Ids.create(random)).setSpec(spec).build();
         var written = transactions.write("CreateSecret", Secret.class, (state, changes) -> {
             var name = spec.getAnnotations().getName();
@@ -105,7 +106,7 @@ public final class Secrets {
                 throw ControlFailure.outOfSequence();
             }
             var wanted = wanted(secret.getSpec(), request.getSpec());
-            PayloadCheck.secret(wanted);
+            ControlFailure.check(() -> PayloadCheck.secret(wanted));
             var versions = new PayloadVersions(state, changes);
             var current = versions.put(
                     new Payload(secret),

@@ -4,6 +4,7 @@ import dev.muster.api.EndpointSpec;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.Optional;
@@ -36,7 +37,7 @@ record ServiceAdmission(ClusterState state, Collection<Service> services, Refere
         if (!runsTheSame(spec, before)) {
             NodeRules.check(spec, references);
         }
-        PredefinedUse.check(spec);
+        ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
         PublishedPorts.requireNotOwn(state, spec.getEndpoint(), before.getEndpoint());

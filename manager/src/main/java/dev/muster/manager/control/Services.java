@@ -19,6 +19,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.api.UpdateServiceResponse;
+import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -51,7 +52,7 @@ public final class Services {
         // An invalid request is refused before a registry is asked.
         var before = transactions.read();
         var named = named(before, authorized);
-        ServiceSpecCheck.check(named);
+        ControlFailure.check(() -> ServiceSpecCheck.check(named));
         check(before, named, "");
         var pinned = request.getResolveImage()
                 ? pins.pin(authorized, request.getRegistryAuth()).present()
@@ -154,7 +155,7 @@ public final class Services {
         }
         var before = Lookup.service(transactions.read(), request.getId());
         checkUpdate(before, request);
-        ServiceSpecCheck.checkChange(request.getSpec(), Optional.of(before.getSpec()));
+        ControlFailure.check(() -> ServiceSpecCheck.checkChange(request.getSpec(), Optional.of(before.getSpec())));
         var authorized = withKeptAuth(before, request);
         var pinned = request.getResolveImage()
                 ? pins.pin(authorized, auth(authorized)).present()

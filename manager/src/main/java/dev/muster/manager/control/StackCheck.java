@@ -1,18 +1,11 @@
 package dev.muster.manager.control;
 
 import dev.muster.api.Annotations;
-import dev.muster.api.ConfigSpec;
-import dev.muster.api.LetterCase;
-import dev.muster.api.NetworkSpec;
 import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.SecretSpec;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackSpec;
+import dev.muster.api.check.StackSpecCheck;
 import dev.muster.manager.state.ClusterState;
-import java.util.HashSet;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Checks that a stack is valid in isolation, and that its external objects exist. Pure. */
@@ -31,21 +24,9 @@ final class StackCheck {
     /** Checks each object in isolation; a failure names the object. */
     static void check(StackSpec stack) {
         namespace(stack.getNamespace());
-        each("network", stack.getNetworksList(), NetworkSpec::getAnnotations, NetworkSpecCheck::check);
-        each("secret", stack.getSecretsList(), SecretSpec::getAnnotations, PayloadCheck::secret);
-        each("config", stack.getConfigsList(), ConfigSpec::getAnnotations, PayloadCheck::config);
-        each("service", stack.getServicesList(), ServiceSpec::getAnnotations, ServiceSpecCheck::check);
-    }
-
-    private static <T> void each(String kind, List<T> specs, Function<T, Annotations> annotations, Consumer<T> check) {
-        var names = new HashSet<String>();
-        for (var spec : specs) {
-            var name = annotations.apply(spec).getName();
-            if (!names.add(LetterCase.lower(name))) {
-                throw ControlFailure.invalid("the stack has two " + kind + "s named " + name);
-            }
-            within(kind + " " + name, () -> check.accept(spec));
-        }
+        StackSpecCheck.failures(stack).stream().findFirst().ifPresent(failure -> {
+            throw new ControlFailure(failure.code(), failure.text());
+        });
     }
 
     /** Adds the object's name to a failure of the check. */

@@ -3,6 +3,7 @@ package dev.muster.manager.placement;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
+import dev.muster.api.check.ConstraintSyntax;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,40 +12,12 @@ import java.util.stream.Stream;
  * without regard to case. A key that is not known matches no node; a label that is not there reads as the empty text.
  */
 public record Constraint(String key, boolean wantsEqual, String value) {
-    private static final String EQUAL = "==";
-    private static final String NOT_EQUAL = "!=";
     private static final String NODE_LABELS = "node.labels.";
     private static final String ENGINE_LABELS = "engine.labels.";
 
-    /**
-     * Characters allowed in keys besides letters and digits. A key does not begin with a digit or with one of these,
-     * except the underscore.
-     */
-    private static final String IN_KEYS = "-_.";
-
-    private static final String IN_VALUES = ":-_ \t\n\u000b\f\r.*()?+[]\\^$|/";
-
-    /** The error in the expression, in swarm's words; empty if the expression is valid. */
-    public static Optional<String> problem(String expression) {
-        var operator = operator(expression);
-        if (operator.isEmpty()) {
-            return Optional.of("constraint expected one operator from ==, !=");
-        }
-        var parsed = split(expression, operator.get());
-        if (parsed.key.length() < 2
-                || !isLetterOrUnderscore(parsed.key.charAt(0))
-                || !consistsOf(parsed.key, IN_KEYS)) {
-            return Optional.of("key '" + parsed.key + "' is invalid");
-        }
-        if (parsed.value.isEmpty() || !consistsOf(parsed.value, IN_VALUES)) {
-            return Optional.of("value '" + parsed.value + "' is invalid");
-        }
-        return Optional.empty();
-    }
-
-    /** The constraint; throws {@link IllegalArgumentException} where {@link #problem} finds something. */
+    /** The constraint; throws {@link IllegalArgumentException} where {@link ConstraintSyntax#problem} finds something. */
     public static Constraint parse(String expression) {
-        problem(expression).ifPresent(problem -> {
+        ConstraintSyntax.problem(expression).ifPresent(problem -> {
             throw new IllegalArgumentException(problem);
         });
         return split(expression);
@@ -52,7 +25,8 @@ public record Constraint(String key, boolean wantsEqual, String value) {
 
     /** Splits an expression that is known to be valid. */
     static Constraint split(String expression) {
-        return split(expression, operator(expression).orElseThrow());
+        var parts = ConstraintSyntax.split(expression);
+        return new Constraint(parts.key(), parts.wantsEqual(), parts.value());
     }
 
     public boolean matches(Node node) {
@@ -104,24 +78,6 @@ public record Constraint(String key, boolean wantsEqual, String value) {
         return Optional.empty();
     }
 
-    /**
-     * Does not use a regular expression: loops parse the constraints of many tasks in each pass, and regular
-     * expressions would take most of that time.
-     */
-    private static boolean consistsOf(String text, String special) {
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (!isLetterOrUnderscore(c) && !(c >= '0' && c <= '9') && special.indexOf(c) < 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static boolean isLetterOrUnderscore(char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-    }
-
     private static boolean isUnder(String prefix, String key) {
         return key.length() > prefix.length() && key.regionMatches(true, 0, prefix, 0, prefix.length());
     }
@@ -130,24 +86,9 @@ public record Constraint(String key, boolean wantsEqual, String value) {
         return value.equalsIgnoreCase(found) == wantsEqual;
     }
 
-    private static Optional<String> operator(String expression) {
-        if (expression.contains(EQUAL)) {
-            return Optional.of(EQUAL);
-        }
-        return expression.contains(NOT_EQUAL) ? Optional.of(NOT_EQUAL) : Optional.empty();
-    }
-
     /** The constraint as users write it. */
     @Override
     public String toString() {
-        return key + (wantsEqual ? EQUAL : NOT_EQUAL) + value;
-    }
-
-    private static Constraint split(String expression, String operator) {
-        int at = expression.indexOf(operator);
-        return new Constraint(
-                expression.substring(0, at).strip(),
-                operator.equals(EQUAL),
-                expression.substring(at + operator.length()).strip());
+        return key + (wantsEqual ? "==" : "!=") + value;
     }
 }

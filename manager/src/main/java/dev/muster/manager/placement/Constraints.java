@@ -1,9 +1,9 @@
 package dev.muster.manager.placement;
 
 import dev.muster.api.Node;
+import dev.muster.api.check.ConstraintSyntax;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The placement constraints of a service: a node must meet all of them. */
 public record Constraints(List<Constraint> all, boolean readable) {
@@ -13,14 +13,6 @@ public record Constraints(List<Constraint> all, boolean readable) {
         all = List.copyOf(all);
     }
 
-    /** The first problem among the expressions; empty if all can be read. */
-    public static Optional<String> problem(List<String> expressions) {
-        return expressions.stream()
-                .map(Constraint::problem)
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
     /** Constraints that were validated when they were stored; should one be unreadable all the same, no node fits. */
     public static Constraints of(List<String> expressions) {
         if (expressions.isEmpty()) {
@@ -28,7 +20,7 @@ public record Constraints(List<Constraint> all, boolean readable) {
         }
         var read = new ArrayList<Constraint>(expressions.size());
         for (var expression : expressions) {
-            if (Constraint.problem(expression).isPresent()) {
+            if (ConstraintSyntax.problem(expression).isPresent()) {
                 return new Constraints(List.of(), false);
             }
             read.add(Constraint.split(expression));

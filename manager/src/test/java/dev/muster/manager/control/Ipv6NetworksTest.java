@@ -8,6 +8,7 @@ import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
+import dev.muster.api.check.NetworkSpecCheck;
 import dev.muster.manager.state.ClusterStateBuilder;
 import dev.muster.manager.state.FeatureLevels;
 import org.junit.jupiter.api.Test;

@@ -19,6 +19,8 @@ import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.check.NetworkSpecCheck;
+import dev.muster.api.check.ServiceSpecCheck;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -186,8 +188,8 @@ class SpecCheckTest {
                         s -> s.getTaskBuilder()
                                 .setRestart(RestartPolicy.newBuilder().setWindow(NEGATIVE))),
                 bad("constraint expected one operator from ==, !=", constraint("node.id=a")),
-                bad("key 'node id' is invalid", constraint("node id==a")),
-                bad("value '' is invalid", constraint("node.id==")),
+                bad("invalid constraint 'node id==a': key 'node id' is invalid", constraint("node id==a")),
+                bad("invalid constraint 'node.id==': value '' is invalid", constraint("node.id==")),
                 bad(
                         "unknown constraint 'node.foo' in 'node.foo==a': expected node.id, node.hostname, node.ip,"
                                 + " node.role, node.platform.os, node.platform.arch, node.labels.NAME or"

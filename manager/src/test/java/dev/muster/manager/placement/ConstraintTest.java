@@ -9,6 +9,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.Platform;
+import dev.muster.api.check.ConstraintSyntax;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,7 +84,7 @@ class ConstraintTest {
         "node.id===x, value '=x' is invalid",
     })
     void saysWhatIsWrongInSwarmsWords(String expression, String problem) {
-        assertThat(Constraint.problem(expression)).contains(problem);
+        assertThat(ConstraintSyntax.problem(expression)).contains(problem);
     }
 
     @Test
@@ -104,6 +105,5 @@ class ConstraintTest {
                         .matches(NODE))
                 .isFalse();
         assertThat(Constraints.of(List.of("nonsense")).matches(NODE)).isFalse();
-        assertThat(Constraints.problem(List.of("node.id==a", "b"))).isPresent();
     }
 }

@@ -1,4 +1,4 @@
-package dev.muster.manager.control;
+package dev.muster.api.check;
 
 import dev.muster.api.DualStack;
 import dev.muster.api.IpamConfig;
@@ -32,12 +32,12 @@ final class Ipv6SpecCheck {
             return;
         }
         if (spec.getIngress()) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "the ingress network takes no --ipv6: published ports answer over IPv6 without it");
         }
         var mtu = spec.getDriver().getOptionsOrDefault(NetworkFeatures.MTU, "");
         if (!mtu.isEmpty() && Integer.parseInt(mtu) < DualStack.SMALLEST_MTU) {
-            throw ControlFailure.invalid("IPv6 needs an MTU of at least " + DualStack.SMALLEST_MTU + ", not " + mtu);
+            throw SpecFailure.invalid("IPv6 needs an MTU of at least " + DualStack.SMALLEST_MTU + ", not " + mtu);
         }
         if (configs.size() > 1) {
             throw invalid("a network has at most one IPv6 subnet");
@@ -90,7 +90,7 @@ final class Ipv6SpecCheck {
         return Ipv6Subnet.parse(text).orElseThrow();
     }
 
-    private static ControlFailure invalid(String problem) {
-        return ControlFailure.invalid("ipam configuration: " + problem);
+    private static SpecFailure invalid(String problem) {
+        return SpecFailure.invalid("ipam configuration: " + problem);
     }
 }

@@ -1,7 +1,8 @@
-package dev.muster.manager.control;
+package dev.muster.api.check;
 
 import com.google.protobuf.Duration;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Dependency;
 import dev.muster.api.Driver;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.LogSettings;
@@ -9,6 +10,7 @@ import dev.muster.api.Names;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Replicas;
 import dev.muster.api.ResourceRequirements;
@@ -21,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks a service spec in isolation, with swarm's error messages. Looks at no other object. Pure. */
-final class ServiceSpecCheck {
+public final class ServiceSpecCheck {
     private static final long MIN_NANO_CPUS = 1_000_000;
     private static final int NANO_DIGITS = 9;
     private static final long MIN_MEMORY_BYTES = 4L << 20;
@@ -36,17 +38,19 @@ final class ServiceSpecCheck {
     private ServiceSpecCheck() {}
 
     /** Checks the spec of a new service. */
-    static void check(ServiceSpec spec) {
+    public static void check(ServiceSpec spec) {
         checkChange(spec, Optional.empty());
     }
 
     /**
+     * Checks the spec of a new or changed service.
+     *
      * @param stored the current spec; empty if the service is new. An unchanged container spec was already accepted,
      *     possibly by an earlier version, so the service can still be scaled
      */
-    static void checkChange(ServiceSpec spec, Optional<ServiceSpec> stored) {
+    public static void checkChange(ServiceSpec spec, Optional<ServiceSpec> stored) {
         Names.problemOfService(spec.getAnnotations().getName()).ifPresent(problem -> {
-            throw ControlFailure.invalid(problem);
+            throw SpecFailure.invalid(problem);
         });
         task(spec.getTask());
         var container = spec.getTask().getContainer();
@@ -63,42 +67,42 @@ final class ServiceSpecCheck {
             update(spec.getRollback());
         }
         endpoint(spec.getEndpoint());
-        DependencyCheck.check(spec);
+        dependencies(spec);
     }
 
     /** Credentials are never shown, so a client that sends a spec back does not have them. */
-    static ContainerSpec withoutCredentials(ContainerSpec container) {
+    public static ContainerSpec withoutCredentials(ContainerSpec container) {
         return container.toBuilder().clearPull().build();
     }
 
     private static void task(TaskSpec task) {
         if (!task.hasContainer()) {
-            throw ControlFailure.invalid("TaskSpec: missing runtime");
+            throw SpecFailure.invalid("TaskSpec: missing runtime");
         }
         resources(task.getResources());
         notNegative(task.getRestart().getDelay(), "restart-delay");
         notNegative(task.getRestart().getWindow(), "restart-window");
         notEndless(task.getContainer().getStopGracePeriod(), "stop-grace-period");
-        ConstraintCheck.check(task.getPlacement().getConstraintsList());
+        task.getPlacement().getConstraintsList().forEach(ConstraintSyntax::check);
         log(task.getLogDriver());
         var networks = new HashSet<String>();
         for (var network : task.getNetworksList()) {
             if (network.getTarget().isEmpty()) {
-                throw ControlFailure.invalid("a network attachment names no network");
+                throw SpecFailure.invalid("a network attachment names no network");
             }
             if (!network.getDriverOptsMap().isEmpty()) {
-                throw ControlFailure.notYet("driver options of a service's network attachment");
+                throw SpecFailure.notYet("driver options of a service's network attachment");
             }
             if (!networks.add(network.getTarget())) {
-                throw ControlFailure.invalid("network " + network.getTarget() + " is attached twice");
+                throw SpecFailure.invalid("network " + network.getTarget() + " is attached twice");
             }
         }
     }
 
     /** Also checks the cluster's default log driver, which applies if a service names none. */
-    static void log(Driver driver) {
+    public static void log(Driver driver) {
         switch (LogSettings.of(driver)) {
-            case LogSettings.Invalid(var problem) -> throw ControlFailure.invalid(problem);
+            case LogSettings.Invalid(var problem) -> throw SpecFailure.invalid(problem);
             case LogSettings.Kept _, LogSettings.Discarded _ -> {}
         }
     }
@@ -109,12 +113,12 @@ final class ServiceSpecCheck {
         cpus(resources.getReservations().getNanoCpus());
         memory(resources.getReservations().getMemoryBytes());
         if (resources.getLimits().getPids() < 0) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "invalid pids limit " + resources.getLimits().getPids() + ": Must not be negative");
         }
         for (var generic : resources.getReservations().getGenericList()) {
             if (!generic.hasDiscrete() || generic.getDiscrete() <= 0) {
-                throw ControlFailure.invalid("invalid generic resource '" + generic.getKind()
+                throw SpecFailure.invalid("invalid generic resource '" + generic.getKind()
                         + "': a service asks for a number of them, greater than zero");
             }
         }
@@ -122,7 +126,7 @@ final class ServiceSpecCheck {
 
     private static void cpus(long nanoCpus) {
         if (nanoCpus != 0 && nanoCpus < MIN_NANO_CPUS) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "invalid cpu value " + cores(nanoCpus) + ": Must be at least " + cores(MIN_NANO_CPUS));
         }
     }
@@ -133,7 +137,7 @@ final class ServiceSpecCheck {
 
     private static void memory(long bytes) {
         if (bytes != 0 && bytes < MIN_MEMORY_BYTES) {
-            throw ControlFailure.invalid("invalid memory value " + bytes + ": Must be at least 4MiB");
+            throw SpecFailure.invalid("invalid memory value " + bytes + ": Must be at least 4MiB");
         }
     }
 
@@ -141,15 +145,15 @@ final class ServiceSpecCheck {
         switch (spec.getModeCase()) {
             case REPLICATED -> {
                 if (Replicas.of(spec) < 0) {
-                    throw ControlFailure.invalid("Number of replicas must be non-negative");
+                    throw SpecFailure.invalid("Number of replicas must be non-negative");
                 }
             }
             case REPLICATED_JOB -> {
                 if (Replicas.maxConcurrent(spec.getReplicatedJob()) < 0) {
-                    throw ControlFailure.invalid("Maximum concurrent jobs must not be negative");
+                    throw SpecFailure.invalid("Maximum concurrent jobs must not be negative");
                 }
                 if (Replicas.totalCompletions(spec.getReplicatedJob()) < 0) {
-                    throw ControlFailure.invalid("Total completed jobs must not be negative");
+                    throw SpecFailure.invalid("Total completed jobs must not be negative");
                 }
                 job(spec);
             }
@@ -161,7 +165,7 @@ final class ServiceSpecCheck {
 
     private static void job(ServiceSpec spec) {
         if (spec.hasUpdate() || spec.hasRollback()) {
-            throw ControlFailure.invalid("Jobs may not have an update config");
+            throw SpecFailure.invalid("Jobs may not have an update config");
         }
     }
 
@@ -170,20 +174,20 @@ final class ServiceSpecCheck {
         notNegative(update.getMonitor(), "update-monitor");
         // Written this way so that NaN is refused too.
         if (!(update.getMaxFailureRatio() >= 0 && update.getMaxFailureRatio() <= 1)) {
-            throw ControlFailure.invalid("TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1");
+            throw SpecFailure.invalid("TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1");
         }
     }
 
     private static void notNegative(Duration duration, String what) {
         if (duration.getSeconds() < 0 || duration.getNanos() < 0) {
-            throw ControlFailure.invalid("TaskSpec: " + what + " cannot be negative");
+            throw SpecFailure.invalid("TaskSpec: " + what + " cannot be negative");
         }
         notEndless(duration, what);
     }
 
     private static void notEndless(Duration duration, String what) {
         if (duration.getSeconds() > LONGEST_SECONDS) {
-            throw ControlFailure.invalid("TaskSpec: " + what + " cannot be longer than 292 years");
+            throw SpecFailure.invalid("TaskSpec: " + what + " cannot be longer than 292 years");
         }
     }
 
@@ -194,32 +198,74 @@ final class ServiceSpecCheck {
         for (var port : endpoint.getPortsList()) {
             port(port);
             if (endpoint.getMode() == EndpointSpec.Mode.DNSRR && port.getPublishMode() == PublishMode.PUBLISH_INGRESS) {
-                throw ControlFailure.invalid(
+                throw SpecFailure.invalid(
                         "EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
             }
             // An unset published port is assigned later and conflicts with nothing.
             if (port.getPublishedPort() != 0 && !seen.add(new Published(port.getPublishedPort(), port.getProtocol()))) {
-                throw ControlFailure.invalid("EndpointSpec: duplicate published ports provided");
+                throw SpecFailure.invalid("EndpointSpec: duplicate published ports provided");
             }
         }
     }
 
     private static void port(PortConfig port) {
         if (port.getTargetPort() == 0) {
-            throw ControlFailure.invalid("EndpointSpec: a published port needs a target port");
+            throw SpecFailure.invalid("EndpointSpec: a published port needs a target port");
         }
         if (!isPort(port.getTargetPort()) || !(port.getPublishedPort() == 0 || isPort(port.getPublishedPort()))) {
-            throw ControlFailure.invalid("EndpointSpec: ports are numbers from 1 to " + MAX_PORT);
+            throw SpecFailure.invalid("EndpointSpec: ports are numbers from 1 to " + MAX_PORT);
         }
         PortAddresses.problem(port.getHostIp()).ifPresent(problem -> {
-            throw ControlFailure.invalid("EndpointSpec: " + problem);
+            throw SpecFailure.invalid("EndpointSpec: " + problem);
         });
         if (port.getPreferLocal() && port.getPublishMode() == PublishMode.PUBLISH_HOST) {
-            throw ControlFailure.invalid("EndpointSpec: a port in host mode is always local: leave prefer=local out");
+            throw SpecFailure.invalid("EndpointSpec: a port in host mode is always local: leave prefer=local out");
         }
     }
 
     private static boolean isPort(int port) {
         return port > 0 && port <= MAX_PORT;
+    }
+
+    private static void dependencies(ServiceSpec spec) {
+        var seen = new HashSet<String>();
+        for (var dependency : spec.getDependenciesList()) {
+            var name = dependency.getService();
+            Names.problemOfService(name).ifPresent(problem -> {
+                throw SpecFailure.invalid("the service waits for \"" + name + "\": " + problem);
+            });
+            if (!seen.add(Names.key(name))) {
+                throw SpecFailure.invalid("the service waits for " + name + " twice: list it only once");
+            }
+            if (dependency.getCondition() == Dependency.Condition.UNRECOGNIZED) {
+                throw SpecFailure.invalid(
+                        "the service waits for " + name + " in a way that this manager does not know");
+            }
+        }
+    }
+
+    /** Checks what a service in the network host, bridge or none cannot have. */
+    public static void predefinedNetworks(ServiceSpec spec) {
+        PredefinedNetwork.problem(
+                        spec.getTask().getNetworksList(), spec.getTask().getContainer())
+                .ifPresent(problem -> {
+                    throw SpecFailure.invalid(problem);
+                });
+        var used = PredefinedNetwork.of(spec);
+        for (var port : spec.getEndpoint().getPortsList()) {
+            if (used.contains(PredefinedNetwork.NONE)) {
+                throw SpecFailure.invalid("a service in network none cannot publish ports");
+            }
+            if (used.contains(PredefinedNetwork.HOST) && !port.getHostIp().isEmpty()) {
+                throw SpecFailure.invalid("a service in network host chooses its own addresses: leave "
+                        + port.getHostIp() + " out of its port");
+            }
+            if (used.contains(PredefinedNetwork.HOST)
+                    && (port.getPublishMode() != PublishMode.PUBLISH_HOST
+                            || (port.getPublishedPort() != 0 && port.getPublishedPort() != port.getTargetPort()))) {
+                throw SpecFailure.invalid("a service in network host listens on port " + port.getTargetPort()
+                        + " of its host by itself: use mode=host with the same number, or leave the port out");
+            }
+        }
     }
 }

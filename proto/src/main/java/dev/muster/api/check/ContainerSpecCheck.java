@@ -1,4 +1,4 @@
-package dev.muster.manager.control;
+package dev.muster.api.check;
 
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks a container spec in isolation, with swarm's error messages. Pure. */
-final class ContainerSpecCheck {
+public final class ContainerSpecCheck {
 
     /** The node replaces this word with its own address. */
     private static final String HOST_GATEWAY = "host-gateway";
@@ -26,37 +26,37 @@ final class ContainerSpecCheck {
 
     static void check(ContainerSpec container) {
         if (container.getImage().isEmpty()) {
-            throw ControlFailure.invalid("ContainerSpec: image reference must be provided");
+            throw SpecFailure.invalid("ContainerSpec: image reference must be provided");
         }
         try {
             ImageReference.parse(container.getImage());
         } catch (IllegalArgumentException e) {
-            throw ControlFailure.invalid("ContainerSpec: " + e.getMessage());
+            throw SpecFailure.invalid("ContainerSpec: " + e.getMessage());
         }
         mounts(container.getMountsList());
         container.getHostsList().forEach(ContainerSpecCheck::host);
         if (container.hasHealthcheck()) {
             HealthTests.problem(container.getHealthcheck()).ifPresent(problem -> {
-                throw ControlFailure.invalid("ContainerSpec: " + problem);
+                throw SpecFailure.invalid("ContainerSpec: " + problem);
             });
         }
         if (Durations.duration(container.getStopGracePeriod()).isNegative()) {
-            throw ControlFailure.invalid("ContainerSpec: stop grace period cannot be negative");
+            throw SpecFailure.invalid("ContainerSpec: stop grace period cannot be negative");
         }
         if (!container.getIsolation().isEmpty() && !container.getIsolation().equals("default")) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "ContainerSpec: isolation \"" + container.getIsolation() + "\" is for Windows containers only");
         }
         if (container.getPrivileges().hasCredentialSpec()) {
-            throw ControlFailure.invalid("ContainerSpec: credential specs are for Windows containers only");
+            throw SpecFailure.invalid("ContainerSpec: credential specs are for Windows containers only");
         }
         var selinux = container.getPrivileges().getSelinux();
         if (!selinux.getDisable() && selinux.getSerializedSize() > 0) {
-            throw ControlFailure.notYet("SELinux labels");
+            throw SpecFailure.notYet("SELinux labels");
         }
         for (var server : container.getDns().getNameserversList()) {
             if (!address(server)) {
-                throw ControlFailure.invalid("ContainerSpec: DNS server \"" + server + "\" is not an IP address");
+                throw SpecFailure.invalid("ContainerSpec: DNS server \"" + server + "\" is not an IP address");
             }
         }
     }
@@ -65,11 +65,11 @@ final class ContainerSpecCheck {
     private static void host(String entry) {
         var words = entry.strip().split("\\s+", -1);
         if (words.length < 2) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "ContainerSpec: extra host \"" + entry + "\" must be an address and the names for it");
         }
         if (!words[0].equals(HOST_GATEWAY) && !address(words[0])) {
-            throw ControlFailure.invalid("ContainerSpec: invalid IP address in add-host: \"" + words[0] + "\"");
+            throw SpecFailure.invalid("ContainerSpec: invalid IP address in add-host: \"" + words[0] + "\"");
         }
     }
 
@@ -91,43 +91,42 @@ final class ContainerSpecCheck {
         for (var mount : mounts) {
             mount(mount);
             if (!targets.add(mount.getTarget())) {
-                throw ControlFailure.invalid("ContainerSpec: duplicate mount point: " + mount.getTarget());
+                throw SpecFailure.invalid("ContainerSpec: duplicate mount point: " + mount.getTarget());
             }
         }
     }
 
     private static void mount(Mount mount) {
         if (!mount.getTarget().startsWith("/") || mount.getTarget().equals("/")) {
-            throw ControlFailure.invalid(
-                    "invalid mount target, must be an absolute path below /: " + mount.getTarget());
+            throw SpecFailure.invalid("invalid mount target, must be an absolute path below /: " + mount.getTarget());
         }
         switch (mount.getType()) {
             case BIND -> {
                 if (!mount.getSource().startsWith("/")) {
-                    throw ControlFailure.invalid(
+                    throw SpecFailure.invalid(
                             "invalid bind mount source, must be an absolute path: " + mount.getSource());
                 }
                 var propagation = mount.getBind().getPropagation();
                 if (!propagation.isEmpty() && !MountRules.PROPAGATIONS.contains(propagation)) {
-                    throw ControlFailure.invalid("invalid bind mount propagation: \"" + propagation + "\"");
+                    throw SpecFailure.invalid("invalid bind mount propagation: \"" + propagation + "\"");
                 }
                 recursion(mount);
             }
             case TMPFS -> {
                 if (!mount.getSource().isEmpty()) {
-                    throw ControlFailure.invalid("invalid tmpfs source, source must be empty");
+                    throw SpecFailure.invalid("invalid tmpfs source, source must be empty");
                 }
             }
             case VOLUME -> {
                 var driver = mount.getVolume().getDriver().getName();
                 if (!driver.isEmpty() && !driver.equals("local")) {
-                    throw ControlFailure.notYet("volume driver \"" + driver + "\" (only local is there)");
+                    throw SpecFailure.notYet("volume driver \"" + driver + "\" (only local is there)");
                 }
             }
-            case NPIPE -> throw ControlFailure.invalid("mounts of type npipe are for Windows containers only");
-            case CLUSTER -> throw ControlFailure.notYet("mounts of type cluster");
-            case IMAGE -> throw ControlFailure.notYet("mounts of type image");
-            case UNRECOGNIZED -> throw ControlFailure.invalid("unknown type of mount at " + mount.getTarget());
+            case NPIPE -> throw SpecFailure.invalid("mounts of type npipe are for Windows containers only");
+            case CLUSTER -> throw SpecFailure.notYet("mounts of type cluster");
+            case IMAGE -> throw SpecFailure.notYet("mounts of type image");
+            case UNRECOGNIZED -> throw SpecFailure.invalid("unknown type of mount at " + mount.getTarget());
         }
     }
 
@@ -138,45 +137,49 @@ final class ContainerSpecCheck {
             return;
         }
         if (!mount.getReadOnly()) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "mount " + mount.getTarget() + ": 'bind-recursive=readonly' requires 'readonly' as well");
         }
         if (bind.getNonRecursive() || bind.getReadOnlyNonRecursive()) {
-            throw ControlFailure.invalid("mount " + mount.getTarget()
+            throw SpecFailure.invalid("mount " + mount.getTarget()
                     + ": ReadOnlyForceRecursive conflicts with NonRecursive and ReadOnlyNonRecursive");
         }
         if (!bind.getPropagation().isEmpty() && !bind.getPropagation().equals("rprivate")) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "mount " + mount.getTarget() + ": 'bind-recursive=readonly' requires 'bind-propagation=rprivate'");
         }
     }
 
     /** For references whose ids and names are filled in. */
-    static void secrets(List<SecretReference> references) {
-        Map<String, String> targets = new HashMap<>();
-        for (var reference : references) {
-            if (reference.getSecretId().isEmpty() || reference.getSecretName().isEmpty()) {
-                throw ControlFailure.invalid("malformed secret reference");
-            }
-            if (!reference.hasFile()) {
-                throw ControlFailure.invalid("malformed secret reference, no target provided");
-            }
-            target("secret", reference.getFile(), reference.getSecretName(), targets);
+    public static void references(ContainerSpec container) {
+        for (var secret : container.getSecretsList()) {
+            reference("secret", secret.getSecretId(), secret.getSecretName(), secret.hasFile());
+        }
+        for (var config : container.getConfigsList()) {
+            reference("config", config.getConfigId(), config.getConfigName(), config.hasFile());
+        }
+        targets(container);
+    }
+
+    private static void reference(String kind, String id, String name, boolean hasTarget) {
+        if (id.isEmpty() || name.isEmpty()) {
+            throw SpecFailure.invalid("malformed " + kind + " reference");
+        }
+        if (!hasTarget) {
+            throw SpecFailure.invalid("malformed " + kind + " reference, no target provided");
         }
     }
 
-    /** For references whose ids and names are filled in. */
-    static void configs(List<ConfigReference> references) {
-        Map<String, String> targets = new HashMap<>();
-        for (var reference : references) {
-            if (reference.getConfigId().isEmpty() || reference.getConfigName().isEmpty()) {
-                throw ControlFailure.invalid("malformed config reference");
-            }
-            if (!reference.hasFile()) {
-                throw ControlFailure.invalid("malformed config reference, no target provided");
-            }
-            target("config", reference.getFile(), reference.getConfigName(), targets);
-        }
+    /** Checks the files that secrets and configs are given. */
+    static void targets(ContainerSpec container) {
+        Map<String, String> secrets = new HashMap<>();
+        container.getSecretsList().stream()
+                .filter(SecretReference::hasFile)
+                .forEach(secret -> target("secret", secret.getFile(), secret.getSecretName(), secrets));
+        Map<String, String> configs = new HashMap<>();
+        container.getConfigsList().stream()
+                .filter(ConfigReference::hasFile)
+                .forEach(config -> target("config", config.getFile(), config.getConfigName(), configs));
     }
 
     private static void target(String kind, FileTarget file, String name, Map<String, String> targets) {
@@ -184,11 +187,11 @@ final class ContainerSpecCheck {
         if (path.isEmpty()
                 || path.endsWith("/")
                 || Arrays.asList(path.split("/")).contains("..")) {
-            throw ControlFailure.invalid("malformed file " + kind + " reference, invalid target file name provided");
+            throw SpecFailure.invalid("malformed file " + kind + " reference, invalid target file name provided");
         }
         var other = targets.putIfAbsent(path, name);
         if (other != null) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     kind + " references '" + other + "' and '" + name + "' have a conflicting target: '" + path + "'");
         }
     }

@@ -1,4 +1,4 @@
-package dev.muster.manager.control;
+package dev.muster.api.check;
 
 import static dev.muster.api.NetworkFeatures.MTU;
 
@@ -14,7 +14,7 @@ import dev.muster.rpc.RpcCode;
 import java.util.ArrayList;
 
 /** Checks that a network's spec is valid in isolation and uses only supported features. Pure. */
-final class NetworkSpecCheck {
+public final class NetworkSpecCheck {
     private static final String PREDEFINED_LABEL = "com.docker.swarm.predefined";
 
     /** Below this IPv4 does not work (RFC 791). */
@@ -27,32 +27,31 @@ final class NetworkSpecCheck {
 
     private NetworkSpecCheck() {}
 
-    static void check(NetworkSpec spec) {
+    public static void check(NetworkSpec spec) {
         var name = spec.getAnnotations().getName();
         Names.problemOfService(name).ifPresent(problem -> {
-            throw ControlFailure.invalid(problem);
+            throw SpecFailure.invalid(problem);
         });
         if (PredefinedNetwork.of(name).isPresent()) {
-            throw ControlFailure.exists("network with name " + name + " already exists");
+            throw new SpecFailure(RpcCode.ALREADY_EXISTS, "network with name " + name + " already exists");
         }
         if (spec.getAnnotations().containsLabels(PREDEFINED_LABEL)) {
-            throw new ControlFailure(
+            throw new SpecFailure(
                     RpcCode.PERMISSION_DENIED, "label " + PREDEFINED_LABEL + " is for internally created networks");
         }
         driver(spec);
         Ipv6SpecCheck.check(spec);
         if (!spec.getConfigFrom().isEmpty()) {
-            throw ControlFailure.notYet("taking a network's configuration from another network");
+            throw SpecFailure.notYet("taking a network's configuration from another network");
         }
         if (!spec.getScope().isEmpty() && !spec.getScope().equals("swarm")) {
-            throw ControlFailure.invalid(
-                    "invalid scope \"" + spec.getScope() + "\": overlay networks are of swarm scope");
+            throw SpecFailure.invalid("invalid scope \"" + spec.getScope() + "\": overlay networks are of swarm scope");
         }
         if (spec.getIngress() && spec.getAttachable()) {
-            throw ControlFailure.invalid("ingress network cannot be attachable");
+            throw SpecFailure.invalid("ingress network cannot be attachable");
         }
         if (spec.getIngress() && spec.getIpam().getConfigsCount() > 1) {
-            throw ControlFailure.invalid("the ingress network has only one subnet: choose a larger one");
+            throw SpecFailure.invalid("the ingress network has only one subnet: choose a larger one");
         }
         if (spec.hasIpam()) {
             ipam(spec.getIpam());
@@ -62,14 +61,14 @@ final class NetworkSpecCheck {
     private static void driver(NetworkSpec spec) {
         var driver = spec.getDriver();
         if (!driver.getName().isEmpty() && !driver.getName().equals("overlay")) {
-            throw ControlFailure.notYet("network driver \"" + driver.getName() + "\" (only overlay is there)");
+            throw SpecFailure.notYet("network driver \"" + driver.getName() + "\" (only overlay is there)");
         }
         for (var entry : driver.getOptionsMap().entrySet()) {
             var option = entry.getKey();
             if (option.equals(MTU)) {
                 mtu(entry.getValue());
             } else if (!option.equals(NetworkFeatures.ENCRYPTED)) {
-                throw ControlFailure.notYet("network driver option \"" + option + "\"");
+                throw SpecFailure.notYet("network driver option \"" + option + "\"");
             }
         }
     }
@@ -77,7 +76,7 @@ final class NetworkSpecCheck {
     private static void mtu(String text) {
         boolean number = text.matches("[0-9]{1,5}");
         if (!number || Integer.parseInt(text) < SMALLEST_MTU || Integer.parseInt(text) > LARGEST_MTU) {
-            throw ControlFailure.invalid("network driver option " + MTU + ": \"" + text + "\" is not a number from "
+            throw SpecFailure.invalid("network driver option " + MTU + ": \"" + text + "\" is not a number from "
                     + SMALLEST_MTU + " to " + LARGEST_MTU);
         }
     }
@@ -85,20 +84,20 @@ final class NetworkSpecCheck {
     private static void ipam(Ipam ipam) {
         var driver = ipam.getDriver();
         if (!driver.getName().isEmpty() && !driver.getName().equals("default")) {
-            throw ControlFailure.notYet("address management driver \"" + driver.getName() + "\"");
+            throw SpecFailure.notYet("address management driver \"" + driver.getName() + "\"");
         }
         if (!driver.getOptionsMap().isEmpty()) {
-            throw ControlFailure.notYet("options of the address management driver");
+            throw SpecFailure.notYet("options of the address management driver");
         }
         if (ipam.getConfigsCount() > MOST_SUBNETS) {
-            throw ControlFailure.invalid("ipam configuration: a network has at most " + MOST_SUBNETS + " subnets");
+            throw SpecFailure.invalid("ipam configuration: a network has at most " + MOST_SUBNETS + " subnets");
         }
         var earlier = new ArrayList<Subnet>();
         for (var config : ipam.getConfigsList()) {
             config(config);
             Subnet.parse(config.getSubnet()).ifPresent(subnet -> {
                 earlier.stream().filter(subnet::overlaps).findFirst().ifPresent(other -> {
-                    throw ControlFailure.invalid("ipam configuration: subnet " + subnet + " overlaps with " + other);
+                    throw SpecFailure.invalid("ipam configuration: subnet " + subnet + " overlaps with " + other);
                 });
                 earlier.add(subnet);
             });
@@ -108,10 +107,10 @@ final class NetworkSpecCheck {
     private static void config(IpamConfig config) {
         if (config.getSubnet().isEmpty()) {
             if (!config.getRange().isEmpty() || !config.getGateway().isEmpty()) {
-                throw ControlFailure.invalid("ipam configuration: a range or gateway needs a subnet");
+                throw SpecFailure.invalid("ipam configuration: a range or gateway needs a subnet");
             }
             if (config.getAuxiliaryCount() > 0) {
-                throw ControlFailure.invalid("ipam configuration: an auxiliary address needs a subnet");
+                throw SpecFailure.invalid("ipam configuration: an auxiliary address needs a subnet");
             }
             return;
         }
@@ -119,21 +118,20 @@ final class NetworkSpecCheck {
             return;
         }
         var subnet = Subnet.parse(config.getSubnet())
-                .orElseThrow(() -> ControlFailure.invalid("ipam configuration: invalid subnet " + config.getSubnet()));
+                .orElseThrow(() -> SpecFailure.invalid("ipam configuration: invalid subnet " + config.getSubnet()));
         if (!subnet.toString().equals(config.getSubnet())) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "ipam configuration: invalid subnet " + config.getSubnet() + ": it should be " + subnet);
         }
         if (subnet.prefixBits() > LONGEST_PREFIX || subnet.prefixBits() < SHORTEST_PREFIX) {
-            throw ControlFailure.invalid("ipam configuration: invalid subnet " + subnet + ": its length must be from /"
+            throw SpecFailure.invalid("ipam configuration: invalid subnet " + subnet + ": its length must be from /"
                     + SHORTEST_PREFIX + " to /" + LONGEST_PREFIX);
         }
         if (!config.getRange().isEmpty()) {
             var range = Subnet.parse(config.getRange())
-                    .orElseThrow(
-                            () -> ControlFailure.invalid("ipam configuration: invalid range " + config.getRange()));
+                    .orElseThrow(() -> SpecFailure.invalid("ipam configuration: invalid range " + config.getRange()));
             if (!subnet.contains(range)) {
-                throw ControlFailure.invalid(
+                throw SpecFailure.invalid(
                         "ipam configuration: subnet " + subnet + " does not contain range " + config.getRange());
             }
         }
@@ -146,9 +144,9 @@ final class NetworkSpecCheck {
     private static void requireWithin(Subnet subnet, String what, String text) {
         var address = Subnet.address(text)
                 .filter(_ -> text.indexOf('/') < 0)
-                .orElseThrow(() -> ControlFailure.invalid("ipam configuration: invalid " + what + " " + text));
+                .orElseThrow(() -> SpecFailure.invalid("ipam configuration: invalid " + what + " " + text));
         if (!subnet.contains(address)) {
-            throw ControlFailure.invalid(
+            throw SpecFailure.invalid(
                     "ipam configuration: subnet " + subnet + " does not contain " + what + " " + text);
         }
     }
