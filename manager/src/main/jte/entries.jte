@@ -5,7 +5,7 @@
   <thead><tr><th>Time</th><th>Who</th><th>From</th><th>Did</th><th>To</th><th>Result</th></tr></thead>
   <tbody>
   @for(var entry : entries)
-    <tr><td class="one"><time datetime="${entry.at().exact()}" title="${entry.at().text()} ago">${entry.at().clock()}</time></td><td data-l="Who">${entry.who()}</td><td class="mono less">${entry.from()}</td><td data-l="Did">${entry.did()}</td><td class="wide">${entry.to()}</td><td class="soft less">${entry.result()}</td></tr>
+    <tr><td class="one"><time datetime="${entry.at().exact()}" title="${entry.at().text()} ago">${entry.at().clock()}</time></td><td data-l="Who">${entry.who()}</td><td class="mono less">${entry.from()}</td><td data-l="Did">${entry.did()}</td><td class="wide">${entry.to()}@if(!entry.detail().isEmpty()) <span class="soft">${entry.detail()}</span>@endif</td><td class="${entry.result().equals("done") ? "soft less" : null}">${entry.result()}</td></tr>
   @endfor
   </tbody>
 </table>

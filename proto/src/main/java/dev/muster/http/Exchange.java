@@ -1,8 +1,10 @@
 package dev.muster.http;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -99,11 +101,17 @@ public interface Exchange {
 
     /** The same exchange under another path, with the values from the prefix as path parameters. */
     default Exchange at(String path, Map<String, String> parameters) {
-        return new RoutedExchange(this, path, parameters, Optional.empty());
+        return new RoutedExchange(this, path, parameters, Optional.empty(), Optional.empty());
     }
 
     /** The same exchange with its caller set. */
     default Exchange by(HttpCaller caller) {
-        return new RoutedExchange(this, path(), Map.of(), Optional.of(caller));
+        return new RoutedExchange(this, path(), Map.of(), Optional.of(caller), Optional.empty());
+    }
+
+    /** The same exchange for another reader, after the start of its body has been read. */
+    default Exchange unread(byte[] start) {
+        InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), body());
+        return new RoutedExchange(this, path(), Map.of(), Optional.empty(), Optional.of(whole));
     }
 }

@@ -13,7 +13,12 @@ import java.util.Set;
  * An exchange with another path, with the parameters that the route's pattern matched, and with the caller once that is
  * known.
  */
-record RoutedExchange(Exchange inner, String path, Map<String, String> parameters, Optional<HttpCaller> known)
+record RoutedExchange(
+        Exchange inner,
+        String path,
+        Map<String, String> parameters,
+        Optional<HttpCaller> known,
+        Optional<InputStream> content)
         implements Exchange {
     @Override
     public String method() {
@@ -68,7 +73,7 @@ record RoutedExchange(Exchange inner, String path, Map<String, String> parameter
 
     @Override
     public InputStream body() {
-        return inner.body();
+        return content.orElseGet(inner::body);
     }
 
     @Override

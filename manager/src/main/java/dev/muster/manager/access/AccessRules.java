@@ -51,6 +51,9 @@ public final class AccessRules {
         }
     }
 
+    /** Muster's own calls by route. Filled while the rules are made. */
+    private static final Map<String, Call<?, ?>> CALLS = new HashMap<>();
+
     private static final Map<String, Rule> RULES = rules();
 
     private AccessRules() {}
@@ -61,6 +64,11 @@ public final class AccessRules {
      */
     public static Optional<Rule> of(String name) {
         return Optional.ofNullable(RULES.get(name));
+    }
+
+    /** Empty if the route is not one of Muster's own calls. */
+    static Optional<Call<?, ?>> call(String route) {
+        return Optional.ofNullable(CALLS.get(route));
     }
 
     public static Map<String, Rule> all() {
@@ -363,6 +371,7 @@ public final class AccessRules {
     private static void put(Map<String, Rule> rules, Rule rule, Call<?, ?>... calls) {
         for (var call : calls) {
             rules.put("POST " + call.path(), rule);
+            CALLS.put("POST " + call.path(), call);
         }
     }
 

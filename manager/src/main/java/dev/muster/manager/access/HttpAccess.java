@@ -1,6 +1,5 @@
 package dev.muster.manager.access;
 
-import dev.muster.api.Actor;
 import dev.muster.http.Access;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
@@ -33,10 +32,18 @@ public final class HttpAccess implements Access {
     private record Standing(String route, Exchange exchange) {}
 
     private final Callers callers;
+    private final Optional<CallAudit> audit;
     private final Set<Standing> underWay = ConcurrentHashMap.newKeySet();
 
+    /** Records only the changes of the cluster's state. */
     public HttpAccess(Callers callers) {
         this.callers = callers;
+        this.audit = Optional.empty();
+    }
+
+    public HttpAccess(Callers callers, CallAudit audit) {
+        this.callers = callers;
+        this.audit = Optional.of(audit);
     }
 
     /** For a socket that only root can open. */
@@ -62,9 +69,20 @@ public final class HttpAccess implements Access {
         var standing = new Standing(route, exchange);
         underWay.add(standing);
         try {
-            var caller = admitted(standing);
-            Acting.as(actor(caller), () -> {
-                handler.handle(exchange.by(caller));
+            var caller = callers.of(exchange);
+            var refusal = refusal(route, caller);
+            if (refusal.isPresent()) {
+                if (audit.isPresent()) {
+                    audit.get().refused(route, exchange.by(caller));
+                }
+                throw new HttpFailure(403, refusal.get());
+            }
+            Acting.as(CallAudit.actor(caller), () -> {
+                if (audit.isPresent()) {
+                    audit.get().run(route, exchange.by(caller), handler);
+                } else {
+                    handler.handle(exchange.by(caller));
+                }
                 return caller;
             });
         } finally {
@@ -72,31 +90,22 @@ public final class HttpAccess implements Access {
         }
     }
 
-    private static Actor actor(HttpCaller caller) {
-        return Actor.newBuilder()
-                .setName(caller.name())
-                .setAddress(caller.address())
-                .build();
-    }
-
-    private HttpCaller admitted(Standing standing) {
-        var caller = callers.of(standing.exchange());
-        var least =
-                least(standing.route()).orElseThrow(() -> new HttpFailure(403, standing.route() + " is not for users"));
-        if (!caller.role().includes(least)) {
-            throw new HttpFailure(
-                    403,
-                    standing.route() + " needs the role " + least.word() + ": " + caller.name() + " is "
-                            + caller.role().word());
+    private static Optional<String> refusal(String route, HttpCaller caller) {
+        var least = least(route);
+        if (least.isEmpty()) {
+            return Optional.of(route + " is not for users");
         }
-        return caller;
+        return least.filter(role -> !caller.role().includes(role))
+                .map(role -> route + " needs the role " + role.word() + ": " + caller.name() + " is "
+                        + caller.role().word());
     }
 
     /** Ends the running requests of callers who would now be refused. */
     public void cutWhatIsRefused() {
         for (var standing : underWay) {
             try {
-                admitted(standing);
+                refusal(standing.route(), callers.of(standing.exchange()))
+                        .ifPresent(_ -> standing.exchange().abort());
             } catch (HttpFailure _) {
                 standing.exchange().abort();
             }

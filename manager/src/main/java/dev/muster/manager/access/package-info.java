@@ -4,9 +4,10 @@
  * {@link dev.muster.manager.access.HttpAccess} every request of a user, and
  * {@link dev.muster.manager.access.AccessWatch} ends open streams whose caller has lost the permission.
  * {@link dev.muster.manager.access.StrangerLimits} limits callers that have no certificate yet.
+ * {@link dev.muster.manager.access.CallAudit} records refusals, and the calls that change nothing in the state.
  *
- * <p>May depend on {@code state}, {@code dev.muster.api}, {@code dev.muster.http}, {@code dev.muster.pki} and gRPC.
- * Start reading at {@code AccessRules}.
+ * <p>May depend on {@code state}, {@code write}, the audit log of {@code control}, {@code dev.muster.api},
+ * {@code dev.muster.http}, {@code dev.muster.pki} and gRPC. Start reading at {@code AccessRules}.
  */
 @NullMarked
 package dev.muster.manager.access;

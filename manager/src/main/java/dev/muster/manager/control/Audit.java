@@ -2,13 +2,15 @@ package dev.muster.manager.control;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
+import dev.muster.api.AuditText;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.ListAuditResponse;
+import dev.muster.api.Service;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.state.ObjectKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Writes the audit log. Changes are recorded automatically; other actions are recorded with {@link #note}. */
@@ -23,7 +25,7 @@ public final class Audit {
 
     /**
      * Records an action that changes nothing else: a login, a shell, a revealed value. Never call it for a refused
-     * request: outsiders must not be able to fill the managers' log.
+     * request: those are recorded, within limits, where they are refused.
      *
      * @param action one word, such as Login
      * @param subjects the objects of the action
@@ -35,6 +37,32 @@ public final class Audit {
                 .addAllSubjects(subjects)
                 .setResult(result)
                 .build());
+    }
+
+    /** Records a whole entry. */
+    public void note(AuditEntry entry) {
+        transactions.note(entry);
+    }
+
+    /** The name of the service, if it has environment variables. Asks no other manager. */
+    public Optional<String> serviceWithValues(String reference) {
+        try {
+            return Optional.of(Lookup.service(transactions.afterwards(), reference))
+                    .filter(Audit::hasValues)
+                    .map(service -> service.getSpec().getAnnotations().getName());
+        } catch (ControlFailure _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether any service has environment variables. Asks no other manager. */
+    public boolean anyServiceHasValues() {
+        return transactions.afterwards().services().values().stream().anyMatch(Audit::hasValues);
+    }
+
+    private static boolean hasValues(Service service) {
+        return service.getSpec().getTask().getContainer().getEnvCount() > 0
+                || service.getPreviousSpec().getTask().getContainer().getEnvCount() > 0;
     }
 
     public ListAuditResponse list(ListAuditRequest request) {
@@ -60,8 +88,7 @@ public final class Audit {
                 && filters.any(
                         "kind",
                         kind -> entry.getSubjectsList().stream()
-                                .anyMatch(subject ->
-                                        ObjectKey.word(subject.getKind()).equalsIgnoreCase(kind)))
+                                .anyMatch(subject -> AuditText.type(subject).equalsIgnoreCase(kind)))
                 && filters.any(
                         "object",
                         object -> entry.getSubjectsList().stream().anyMatch(subject -> isCalled(subject, object)));

@@ -35,6 +35,11 @@ public final class Clusters {
 
     public GetClusterResponse get(GetClusterRequest request) {
         var cluster = cluster(transactions.read());
+        if (request.getWithoutTokens()) {
+            return GetClusterResponse.newBuilder()
+                    .setCluster(Redaction.shown(cluster))
+                    .build();
+        }
         var root = cluster.getRootCa();
         var digest = TrustRoots.read(root.getCertificatePem().toByteArray()).digest();
         return GetClusterResponse.newBuilder()

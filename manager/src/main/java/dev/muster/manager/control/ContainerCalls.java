@@ -6,7 +6,6 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.Task;
-import dev.muster.manager.write.Acting;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
@@ -16,8 +15,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Requests for containers on any node, except commands ({@link Execs}). Any thread. */
 public final class ContainerCalls {
-    private static final System.Logger LOG = System.getLogger(ContainerCalls.class.getName());
-
     /** Each request holds a call to the leader, and a connection between managers allows 256 calls in total. */
     static final int MOST = 80;
 
@@ -94,14 +91,15 @@ public final class ContainerCalls {
      * @param deed such as {@code StopContainer}
      * @throws ControlFailure if it cannot be recorded
      */
-    public void record(Task task, String deed) {
-        var subject = RecordedExec.subject(task);
-        LOG.log(System.Logger.Level.INFO, "{0} of {1} (task {2}) by {3}", deed, subject.getName(), task.getId(), who());
-        transactions.note(
-                AuditEntry.newBuilder().setAction(deed).addSubjects(subject).build());
+    public void record(Task task, String deed, String detail) {
+        transactions.note(entry(task, deed, detail));
     }
 
-    private static String who() {
-        return Acting.current().map(actor -> actor.getName()).orElse("");
+    public static AuditEntry entry(Task task, String deed, String detail) {
+        return AuditEntry.newBuilder()
+                .setAction(deed)
+                .addSubjects(RecordedExec.subject(task))
+                .setDetail(detail)
+                .build();
     }
 }

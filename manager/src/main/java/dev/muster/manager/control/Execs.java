@@ -1,5 +1,6 @@
 package dev.muster.manager.control;
 
+import dev.muster.api.AuditText;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
@@ -52,6 +53,12 @@ public final class Execs {
             places.release();
             throw e;
         }
+    }
+
+    /** The command for the audit log. Scripts may be long, and their start is enough to recognize them. */
+    public static String describe(ExecOrder order) {
+        return AuditText.shortened((order.getUser().isEmpty() ? "" : "as " + order.getUser() + ": ")
+                + String.join(" ", order.getCommandList()));
     }
 
     /** Refuses orders that no container could run. */

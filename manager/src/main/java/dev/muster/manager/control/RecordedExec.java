@@ -19,14 +19,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Records the start and the end of a command in a container. The cluster's audit log gets the user and the task. Only
- * this daemon's log also gets the command, because it may contain data that should not be stored on every manager.
+ * Records the start and the end of a command in a container, with the user, the task and the command.
  */
 final class RecordedExec {
     private static final System.Logger LOG = System.getLogger(Execs.class.getName());
-
-    /** Scripts may be long; this is enough to recognize the command. */
-    private static final int SHOWN = 300;
 
     private final Transactions transactions;
     private final Actor actor;
@@ -45,15 +41,12 @@ final class RecordedExec {
     static RecordedExec begin(Transactions transactions, ClusterState state, Task task, ExecOrder order) {
         var actor = Acting.current().orElseGet(Actor::getDefaultInstance);
         var subject = subject(task);
-        var command = String.join(" ", order.getCommandList());
         var what = "exec by " + actor.getName()
                 + (actor.getAddress().isEmpty() ? "" : " from " + actor.getAddress()) + " in " + subject.getName()
                 + " (task "
-                + task.getId() + " on " + NodeName.of(state, task.getNodeId()) + ")"
-                + (order.getUser().isEmpty() ? "" : " as " + order.getUser()) + ": "
-                + (command.length() > SHOWN ? command.substring(0, SHOWN) + "…" : command);
+                + task.getId() + " on " + NodeName.of(state, task.getNodeId()) + ")" + ": " + Execs.describe(order);
         var record = new RecordedExec(transactions, actor, subject, what);
-        record.note("Exec", "");
+        record.note("Exec", Execs.describe(order), "");
         record.log("begins");
         return record;
     }
@@ -73,10 +66,11 @@ final class RecordedExec {
                 .build();
     }
 
-    private void note(String action, String result) {
+    private void note(String action, String detail, String result) {
         transactions.note(AuditEntry.newBuilder()
                 .setAction(action)
                 .addSubjects(task)
+                .setDetail(detail)
                 .setResult(result)
                 .build());
     }
@@ -95,7 +89,7 @@ final class RecordedExec {
                     .name("exec-record")
                     .start(() -> Acting.as(actor, () -> {
                         try {
-                            note("ExecEnd", how);
+                            note("ExecEnd", "", how);
                         } catch (ControlFailure e) {
                             LOG.log(System.Logger.Level.WARNING, "the end of a command is not recorded: {0}", e.text());
                         }

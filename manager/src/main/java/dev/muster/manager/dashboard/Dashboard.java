@@ -5,7 +5,10 @@ import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.http.Visitors;
+import dev.muster.manager.access.CallAudit;
 import dev.muster.manager.access.HttpAccess;
+import dev.muster.manager.control.Audit;
+import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.People;
@@ -54,7 +57,8 @@ public final class Dashboard implements Handler {
         this.document =
                 Pages.document(assets, provider.map(OpenId::name).orElse("")).getBytes(StandardCharsets.UTF_8);
         this.shell = Pages.shell(assets).getBytes(StandardCharsets.UTF_8);
-        this.access = new HttpAccess(people);
+        this.access =
+                new HttpAccess(people, new CallAudit(() -> audit(sight), sight.host(), sight.clock(), Runnable::run));
         var glance = new Glance(sight);
         var pages = new Pages(glance, sight);
         var shells = new Shells(sight.control(), random);
@@ -69,6 +73,17 @@ public final class Dashboard implements Handler {
                 .add("POST", "/typed/{shell}", shells::type)
                 .add("POST", "/resized/{shell}", shells::resize)
                 .add("POST", "/logout", entrance::logout);
+    }
+
+    /** Empty while there is no leader, so that no answer waits for an entry that cannot be written. */
+    private static Optional<Audit> audit(Sight sight) {
+        try {
+            return sight.contact().get().leaderless().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(sight.control().get().audit());
+        } catch (ControlFailure _) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -81,7 +81,9 @@ final class FieldNames {
             "UpdateConfig.order",
             "RestartPolicy.condition",
             "EndpointSpec.mode",
-            "Mount.type");
+            "Mount.type",
+            "NodeSpec.role",
+            "NodeSpec.availability");
 
     /** Fields that are never shown to anybody. */
     private static final Set<String> SECRET = Set.of("SecretSpec.data", "ContainerSpec.pull");

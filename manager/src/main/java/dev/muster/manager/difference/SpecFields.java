@@ -168,7 +168,7 @@ final class SpecFields {
     /** Without the words that all values of an enum have in common, such as PROTOCOL_TCP. */
     private static String word(EnumValueDescriptor value) {
         var name = value.getName();
-        for (var prefix : List.of("PROTOCOL_", "PUBLISH_", "SECCOMP_")) {
+        for (var prefix : List.of("PROTOCOL_", "PUBLISH_", "SECCOMP_", "ROLE_", "AVAILABILITY_")) {
             name = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
         }
         return LetterCase.lower(name).replace('_', '-');

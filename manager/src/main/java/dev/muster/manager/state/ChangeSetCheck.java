@@ -1,6 +1,7 @@
 package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
+import dev.muster.api.AuditEntry;
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Kind;
@@ -23,10 +24,13 @@ final class ChangeSetCheck {
     private static final int MAX_REASONS = 16;
 
     /**
-     * How many audit entries are kept. This is part of the cluster's rules, since all managers have to keep the same
+     * How many audit entries of actions are kept. This is part of the cluster's rules, since all managers have to keep the same
      * entries.
      */
     static final int AUDIT_ENTRIES = 5000;
+
+    /** The same for each of the other categories. */
+    static final int OTHER_AUDIT_ENTRIES = 1000;
 
     private final ClusterState before;
     private final ChangeSet changeSet;
@@ -77,9 +81,13 @@ final class ChangeSetCheck {
                         .setUpdatedAt(changeSet.getAt()))
                 .build();
         write(StoredObjects.key(entry), null, entry);
-        while (draft.audit().size() > AUDIT_ENTRIES) {
-            var oldest = draft.audit().get(draft.audit().firstKey());
-            write(StoredObjects.key(oldest), oldest, null);
+        int limit = entry.getCategory() == AuditEntry.Category.ACTION ? AUDIT_ENTRIES : OTHER_AUDIT_ENTRIES;
+        if (draft.audit().size() > limit) {
+            var alike = draft.audit().values().stream()
+                    .filter(one -> one.getCategory() == entry.getCategory())
+                    .toList();
+            alike.subList(0, Math.max(0, alike.size() - limit))
+                    .forEach(oldest -> write(StoredObjects.key(oldest), oldest, null));
         }
     }
 

@@ -32,6 +32,9 @@ public final class FeatureLevels {
     /** Networks with IPv6: an older leader would give them no IPv6 subnet. */
     private static final int DUAL_STACK = 5;
 
+    /** Categories of audit entries: an older manager would count all entries against one limit. */
+    private static final int AUDIT_CATEGORIES = 6;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -71,6 +74,11 @@ public final class FeatureLevels {
     /** Whether the cluster keeps audit entries. */
     public static boolean keepsAudit(ClusterState state) {
         return state.featureLevel() >= USERS_AND_AUDIT;
+    }
+
+    /** Whether the cluster keeps audit entries of other categories than actions. */
+    public static boolean keepsAuditCategories(ClusterState state) {
+        return state.featureLevel() >= AUDIT_CATEGORIES;
     }
 
     /** Whether the cluster keeps how stacks were deployed. */

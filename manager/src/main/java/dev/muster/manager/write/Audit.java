@@ -3,6 +3,7 @@ package dev.muster.manager.write;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
+import dev.muster.api.AuditText;
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Kind;
@@ -11,35 +12,72 @@ import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Stack;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.StoredObjects;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
-/** Makes the audit entry for a requested change: names and ids, never contents. Pure. */
+/** Makes the audit entry for a requested change: names, ids and what has changed, never contents. Pure. */
 final class Audit {
     /** A stack may have hundreds of services: the first ones tell which stack it was. */
-    private static final int MOST_SUBJECTS = 16;
+    private static final int MAX_SUBJECTS = 16;
 
     /** Kinds that users never name themselves: they follow from users' actions. */
     private static final Set<Kind> CONSEQUENCES = Set.of(Kind.KIND_TASK, Kind.KIND_REVISION);
+
+    private static final Set<String> SESSIONS = Set.of("Login", "Logout");
 
     private Audit() {}
 
     /** @param state the state that was read; it has the names of the deleted objects */
     static AuditEntry of(Actor actor, ChangeSet changeSet, ClusterState state) {
         var entry = AuditEntry.newBuilder().setActor(actor).setAction(changeSet.getOrigin());
-        changeSet.getChangesList().stream()
-                .map(change -> subject(change, state))
-                .filter(subject -> !CONSEQUENCES.contains(subject.getKind()))
-                .limit(MOST_SUBJECTS)
-                .forEach(entry::addSubjects);
-        return entry.build();
+        var changes = changeSet.getChangesList().stream()
+                .filter(change -> !CONSEQUENCES.contains(key(change).kind()))
+                .limit(MAX_SUBJECTS)
+                .toList();
+        var details = new ArrayList<String>();
+        for (var change : changes) {
+            var subject = subject(change, state);
+            entry.addSubjects(subject);
+            var detail = change.hasObject()
+                    ? ChangeDetail.of(state, state.object(key(change)), StoredObjects.unwrap(change.getObject()))
+                    : List.<String>of();
+            if (!detail.isEmpty()) {
+                details.add((changes.size() > 1 ? subject.getName() + ": " : "") + String.join(", ", detail));
+            }
+        }
+        return categorized(
+                entry.setDetail(AuditText.shortened(String.join("; ", details))).build(), state);
+    }
+
+    /** Every viewer can sign in and out, so these entries must not displace others. */
+    static AuditEntry categorized(AuditEntry entry, ClusterState state) {
+        return SESSIONS.contains(entry.getAction()) && FeatureLevels.keepsAuditCategories(state)
+                ? entry.toBuilder().setCategory(AuditEntry.Category.SESSION).build()
+                : entry;
+    }
+
+    private static ObjectKey key(Change change) {
+        return change.hasObject()
+                ? StoredObjects.key(StoredObjects.unwrap(change.getObject()))
+                : new ObjectKey(change.getKind(), change.getId());
     }
 
     private static AuditSubject subject(Change change, ClusterState state) {
-        var key = change.hasObject()
-                ? StoredObjects.key(StoredObjects.unwrap(change.getObject()))
-                : new ObjectKey(change.getKind(), change.getId());
+        var key = key(change);
+        if (change.getObject().hasCluster() && state.cluster().isPresent()) {
+            var clients = ChangeDetail.clients(
+                    state.cluster().get(), change.getObject().getCluster());
+            if (!clients.isEmpty()) {
+                return AuditSubject.newBuilder()
+                        .setType("client")
+                        .setName(clients.getFirst().getName())
+                        .build();
+            }
+        }
         var object = change.hasObject()
                 ? StoredObjects.unwrap(change.getObject())
                 : state.object(key).orElse(AuditSubject.getDefaultInstance());

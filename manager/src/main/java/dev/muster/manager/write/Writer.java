@@ -113,6 +113,9 @@ public final class Writer {
             var changeSet = audited(changes, actor, state);
             var outcome = proposer.propose(changeSet);
             if (outcome instanceof ProposalResult.Accepted(long version)) {
+                if (changeSet.hasAudit()) {
+                    AuditLog.write(changeSet.getAudit());
+                }
                 return new Committed<>(result, changeSet, version);
             }
             if (!(outcome instanceof ProposalResult.Rejected rejected)) {
@@ -138,25 +141,29 @@ public final class Writer {
     }
 
     /**
-     * Records an action that changes nothing else: a login, a shell, a revealed value. Do not call it for callers who
-     * may be refused, because each entry is also an entry in the Raft log.
+     * Records an action that changes nothing else: a login, a shell, a revealed value. Each entry is also an entry in
+     * the Raft log, so the caller has to limit those that viewers can cause.
      *
      * @param entry without secrets; the actor is added
      * @throws WriteFailure if the entry was not accepted
      */
     public void note(AuditEntry entry) {
-        if (!FeatureLevels.keepsAudit(states.current())) {
-            return;
-        }
+        var state = states.current();
         var actor = Acting.current();
-        var told = entry.toBuilder();
+        var told = Audit.categorized(entry, state).toBuilder();
         actor.ifPresent(told::setActor);
-        var outcome = proposer.propose(new ChangeSetBuilder(clock.instant(), entry.getAction(), actor)
-                .audit(told.build())
-                .build());
-        if (!outcome.accepted()) {
-            throw new WriteFailure(outcome);
+        boolean kept = entry.getCategory() == AuditEntry.Category.ACTION
+                ? FeatureLevels.keepsAudit(state)
+                : FeatureLevels.keepsAuditCategories(state);
+        if (kept) {
+            var outcome = proposer.propose(new ChangeSetBuilder(clock.instant(), entry.getAction(), actor)
+                    .audit(told.build())
+                    .build());
+            if (!outcome.accepted()) {
+                throw new WriteFailure(outcome);
+            }
         }
+        AuditLog.write(told.build());
     }
 
     /** Whether somebody else wrote in between, so that trying again is likely to go through. */

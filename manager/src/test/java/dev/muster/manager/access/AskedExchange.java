@@ -26,7 +26,7 @@ public final class AskedExchange implements Exchange {
     private final String method;
     private final URI target;
     private final Map<String, String> headers;
-    private final byte[] content;
+    private final InputStream content;
     private final Map<String, String> answeredHeaders = new HashMap<>();
     private int status;
     private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
@@ -42,7 +42,7 @@ public final class AskedExchange implements Exchange {
         this.method = method;
         this.target = URI.create(target);
         this.headers = headers;
-        this.content = content.getBytes(StandardCharsets.UTF_8);
+        this.content = new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -129,7 +129,7 @@ public final class AskedExchange implements Exchange {
 
     @Override
     public InputStream body() {
-        return new ByteArrayInputStream(content);
+        return content;
     }
 
     @Override

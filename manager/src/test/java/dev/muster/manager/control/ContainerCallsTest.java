@@ -116,7 +116,7 @@ class ContainerCallsTest {
     void keepsWhoDoesWhat() {
         var ann = Actor.newBuilder().setName("ann").build();
         Acting.as(ann, () -> {
-            cluster.control.containers().record(cluster.control.containers().find("web"), "StopContainer");
+            cluster.control.containers().record(cluster.control.containers().find("web"), "StopContainer", "");
             return ann;
         });
         assertThat(cluster.control

@@ -47,4 +47,24 @@ class AuditRingTest {
         assertThat(state.configs()).hasSize(1);
         assertThat(state.audit()).isEmpty();
     }
+
+    @Test
+    void refusalsDisplaceOnlyRefusals() {
+        apply(changes().create(cluster("c")));
+        for (int i = 0; i < ChangeSetCheck.AUDIT_ENTRIES; i++) {
+            apply(changes().audit(AuditEntry.newBuilder().setAction("a" + i).build()));
+        }
+        var actions = state.audit();
+        for (int i = 0; i <= ChangeSetCheck.OTHER_AUDIT_ENTRIES; i++) {
+            apply(changes()
+                    .audit(AuditEntry.newBuilder()
+                            .setAction("r" + i)
+                            .setCategory(AuditEntry.Category.FAILURE)
+                            .build()));
+        }
+        assertThat(state.audit().keySet().containsAll(actions.keySet())).isTrue();
+        assertThat(state.audit().values().stream().skip(actions.size()).map(AuditEntry::getAction))
+                .hasSize(ChangeSetCheck.OTHER_AUDIT_ENTRIES)
+                .startsWith("r1");
+    }
 }

@@ -133,7 +133,9 @@ public final class NodeCommands {
     private static DesiredRoot root(Invocation invocation) {
         return DesiredRoot.of(invocation
                 .daemon()
-                .call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())
+                .call(
+                        ControlCalls.getCluster(),
+                        GetClusterRequest.newBuilder().setWithoutTokens(true).build())
                 .getCluster());
     }
 

@@ -37,7 +37,9 @@ public final class RotationProgress {
     private Cluster cluster() {
         return invocation
                 .daemon()
-                .call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())
+                .call(
+                        ControlCalls.getCluster(),
+                        GetClusterRequest.newBuilder().setWithoutTokens(true).build())
                 .getCluster();
     }
 

@@ -162,8 +162,7 @@ public final class SwarmCommands {
                 invocation.print("Successfully rotated " + role + " join token.\n");
             }
         }
-        GetClusterResponse cluster = cluster(invocation);
-        String token = worker ? cluster.getWorkerToken() : cluster.getManagerToken();
+        String token = token(invocation, worker);
         if (invocation.is("quiet")) {
             invocation.print(token);
             return 0;
@@ -181,8 +180,17 @@ public final class SwarmCommands {
         return invocation.daemon().call(ControlCalls.updateCluster(), request);
     }
 
+    static String token(Invocation invocation, boolean worker) {
+        var cluster = invocation.daemon().call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance());
+        String token = worker ? cluster.getWorkerToken() : cluster.getManagerToken();
+        if (token.isEmpty()) {
+            throw new CommandFailure("reading a join token needs the role admin");
+        }
+        return token;
+    }
+
     static GetClusterResponse cluster(Invocation invocation) {
-        var request = GetClusterRequest.getDefaultInstance();
+        var request = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
         return invocation.daemon().call(ControlCalls.getCluster(), request);
     }
 

@@ -112,7 +112,7 @@ final class SwarmInit {
         }
         invocation.print("Swarm initialized: current node (" + response.getNodeId() + ") is now a manager.\n");
         try {
-            String token = SwarmCommands.cluster(invocation).getWorkerToken();
+            String token = SwarmCommands.token(invocation, true);
             invocation.print(SwarmCommands.joinText("worker", token, SwarmCommands.managerAddress(invocation)) + "\n");
             invocation.print(
                     "To add a manager to this swarm, run 'muster swarm join-token manager' and follow the instructions.\n");

@@ -129,7 +129,9 @@ public final class InfoCommand {
     private static void ofOlderDaemon(Outline out, Invocation invocation) {
         Cluster cluster = invocation
                 .daemon()
-                .call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance())
+                .call(
+                        ControlCalls.getCluster(),
+                        GetClusterRequest.newBuilder().setWithoutTokens(true).build())
                 .getCluster();
         List<Node> nodes = invocation
                 .daemon()

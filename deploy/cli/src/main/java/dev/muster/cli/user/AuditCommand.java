@@ -1,10 +1,8 @@
 package dev.muster.cli.user;
 
 import dev.muster.api.AuditEntry;
-import dev.muster.api.AuditSubject;
+import dev.muster.api.AuditText;
 import dev.muster.api.ControlCalls;
-import dev.muster.api.Kind;
-import dev.muster.api.LetterCase;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
@@ -17,13 +15,13 @@ import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.stack.grammar.Moment;
 import dev.muster.stack.grammar.SyntaxFailure;
-import java.util.stream.Collectors;
 
 /** {@code muster audit}: shows the audit log. */
 public final class AuditCommand {
 
     private static final Listing LISTING = Listing.columns(
-            "Time", "TIME", "User", "USER", "From", "FROM", "Action", "ACTION", "Object", "OBJECT", "Result", "RESULT");
+            "Time", "TIME", "User", "USER", "From", "FROM", "Action", "ACTION", "Object", "OBJECT", "Result", "RESULT",
+            "Detail", "DETAIL");
 
     private AuditCommand() {}
 
@@ -70,23 +68,10 @@ public final class AuditCommand {
                                 .clearNanos()
                                 .build()),
                 "User", entry.getActor().getName(),
-                "From",
-                        entry.getActor().getAddress().isEmpty()
-                                ? "local"
-                                : entry.getActor().getAddress(),
+                "From", AuditText.from(entry),
                 "Action", entry.getAction(),
-                "Object",
-                        entry.getSubjectsList().stream()
-                                .map(AuditCommand::subject)
-                                .collect(Collectors.joining(", ")),
-                "Result", entry.getResult().isEmpty() ? "done" : entry.getResult());
-    }
-
-    private static String subject(AuditSubject subject) {
-        return word(subject.getKind()) + " " + (subject.getName().isEmpty() ? subject.getId() : subject.getName());
-    }
-
-    private static String word(Kind kind) {
-        return LetterCase.lower(kind.name().substring("KIND_".length()));
+                "Object", AuditText.objects(entry),
+                "Result", AuditText.result(entry),
+                "Detail", entry.getDetail());
     }
 }

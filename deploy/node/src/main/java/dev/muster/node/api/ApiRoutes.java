@@ -9,6 +9,8 @@ import dev.muster.api.VersionRequest;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
+import dev.muster.manager.access.CallAudit;
+import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.http.ClusterRoutes;
 import dev.muster.manager.http.ControlRoutes;
@@ -84,6 +86,19 @@ final class ApiRoutes {
                         host.sources().clock())
                 .addTo(router);
         return router;
+    }
+
+    /** Checks and records the requests of one listener. No request waits for its audit entry. */
+    static HttpAccess access(HttpAccess.Callers callers, Host host, ClusterPart part) {
+        return new HttpAccess(
+                callers,
+                new CallAudit(
+                        () -> part.member()
+                                .flatMap(Member::manager)
+                                .map(manager -> manager.control().audit()),
+                        host.facts().hostname(),
+                        host.sources().clock(),
+                        write -> Thread.ofVirtual().name("audit").start(write)));
     }
 
     /** The networks that this host's containers are attached to. */

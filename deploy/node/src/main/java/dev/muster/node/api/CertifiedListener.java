@@ -35,7 +35,7 @@ final class CertifiedListener implements AutoCloseable {
                 callers::knows,
                 clock);
         this.certificate = new ListenerCertificate(host, node, Optional.of(clients));
-        this.access = new HttpAccess(callers);
+        this.access = ApiRoutes.access(callers, host, part);
         this.http = new HttpServer(new DockerFrame(
                 ApiRoutes.of(access, host, part, problem), host.build().version()));
     }

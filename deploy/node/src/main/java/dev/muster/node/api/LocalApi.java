@@ -2,10 +2,10 @@ package dev.muster.node.api;
 
 import dev.muster.api.NodeCalls;
 import dev.muster.http.Handler;
+import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.node.docker.DockerFrame;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.Host;
@@ -62,7 +62,7 @@ public final class LocalApi implements AutoCloseable {
     public void serve(
             Host host, ClusterPart part, Supplier<String> remote, DashboardSite dashboard, MetricsRoutes metrics) {
         Supplier<String> problem = () -> remote.get().isEmpty() ? dashboard.problem() : remote.get();
-        Router routes = ApiRoutes.of(HttpAccess.ofRoot(), host, part, problem);
+        Router routes = ApiRoutes.of(ApiRoutes.access(_ -> HttpCaller.ROOT, host, part), host, part, problem);
         new RpcRoutes(routes).unary(NodeCalls.dashboard(), _ -> dashboard.link());
         metrics.addTo(routes);
         UploadedBackup.forget(host.options().dataDir);

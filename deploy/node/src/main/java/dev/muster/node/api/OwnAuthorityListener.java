@@ -5,7 +5,6 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.HttpServer;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.node.docker.DockerFrame;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
@@ -28,7 +27,7 @@ final class OwnAuthorityListener implements AutoCloseable {
 
     private OwnAuthorityListener(Host host, ClusterPart part, SslContext tls) {
         this.tls = tls;
-        var routes = ApiRoutes.of(new HttpAccess(OwnAuthorityListener::caller), host, part, () -> "");
+        var routes = ApiRoutes.of(ApiRoutes.access(OwnAuthorityListener::caller, host, part), host, part, () -> "");
         this.http = new HttpServer(new DockerFrame(routes, host.build().version()));
     }
 

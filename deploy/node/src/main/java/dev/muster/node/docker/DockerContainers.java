@@ -6,10 +6,12 @@ import dev.muster.api.ExecOutput;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import dev.muster.manager.control.ContainerCalls;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.Execs;
 import dev.muster.manager.http.ContainerRelay;
 import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.AuditLog;
 import dev.muster.node.docker.ContainerPlaces.Place;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
@@ -83,7 +85,7 @@ public final class DockerContainers {
         new DockerStandalones(
                         worker.containers(),
                         manager,
-                        (container, deed) -> note(here(worker.containers().get(container)), deed))
+                        (container, deed) -> note(here(worker.containers().get(container)), deed, ""))
                 .addTo(router);
         Unsupported.addTo(router);
     }
@@ -107,7 +109,7 @@ public final class DockerContainers {
             return found.map(one -> {
                 Execs.check(order);
                 var place = here(containers.running(one.id()));
-                note(place, "Exec");
+                note(place, "Exec", Execs.describe(order));
                 return worker.exec(order.toBuilder()
                         .setTask(place.task().getId())
                         .clearRequest()
@@ -124,14 +126,14 @@ public final class DockerContainers {
         segments[ID_SEGMENT] = place.containerId();
         var path = String.join("/", segments);
         if (place.elsewhere().isEmpty()) {
-            deed.ifPresent(done -> note(place, done));
+            deed.ifPresent(done -> note(place, done, ""));
             worker.containerApi().handle(exchange.at(path));
             return;
         }
         Conversation<ExecInput, ExecOutput> node;
         try {
             var containers = place.elsewhere().get().containers();
-            deed.ifPresent(done -> containers.record(place.task(), done));
+            deed.ifPresent(done -> containers.record(place.task(), done, ""));
             node = containers.ask(place.task(), ContainerRelay.request(exchange, path));
         } catch (RpcFailure e) {
             throw new HttpFailure(e.code().httpStatus(), e.text());
@@ -154,7 +156,7 @@ public final class DockerContainers {
      * Writes the audit entry without waiting for it. The caller is root on this host, and needs local actions most when
      * no other node answers.
      */
-    private void note(Place place, String deed) {
+    private void note(Place place, String deed, String detail) {
         var control = manager.get();
         var actor = Acting.current();
         if (control.isPresent() && actor.isPresent()) {
@@ -162,12 +164,16 @@ public final class DockerContainers {
                     .name("container-record")
                     .start(() -> Acting.as(actor.get(), () -> {
                         try {
-                            control.get().containers().record(place.task(), deed);
+                            control.get().containers().record(place.task(), deed, detail);
                         } catch (RpcFailure e) {
                             LOG.log(System.Logger.Level.WARNING, "{0} is not recorded: {1}", deed, e.text());
                         }
                         return deed;
                     }));
+        } else {
+            actor.ifPresent(who -> AuditLog.write(ContainerCalls.entry(place.task(), deed, detail).toBuilder()
+                    .setActor(who)
+                    .build()));
         }
     }
 
@@ -192,7 +198,7 @@ public final class DockerContainers {
             if (place.elsewhere().isPresent()) {
                 return place.elsewhere().get().execs().open(order);
             }
-            note(place, "Exec");
+            note(place, "Exec", Execs.describe(order));
             return worker.exec(order);
         }
     }

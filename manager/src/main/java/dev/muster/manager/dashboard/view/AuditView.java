@@ -1,10 +1,9 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.AuditEntry;
-import dev.muster.api.AuditSubject;
+import dev.muster.api.AuditText;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.net.URLEncoder;
@@ -27,7 +26,7 @@ public record AuditView(
     /** The filters' parameter names. */
     public static final List<String> FILTERS = List.of("actor", "address", "action", "object", "since");
 
-    public record Entry(Age at, String who, String from, String did, String to, String result) {}
+    public record Entry(Age at, String who, String from, String did, String to, String detail, String result) {}
 
     /**
      * The entries that the filters let through.
@@ -80,18 +79,12 @@ public record AuditView(
                 .map(entry -> new Entry(
                         new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), moment.now()),
                         entry.getActor().getName(),
-                        entry.getActor().getAddress().isEmpty()
-                                ? "local"
-                                : entry.getActor().getAddress(),
+                        AuditText.from(entry),
                         entry.getAction(),
-                        entry.getSubjectsList().stream().map(AuditView::subject).collect(Collectors.joining(", ")),
-                        entry.getResult().isEmpty() ? "done" : entry.getResult()))
+                        AuditText.objects(entry),
+                        entry.getDetail(),
+                        AuditText.result(entry)))
                 .toList();
-    }
-
-    private static String subject(AuditSubject subject) {
-        return ObjectKey.word(subject.getKind()) + " "
-                + (subject.getName().isEmpty() ? subject.getId() : subject.getName());
     }
 
     /** The address of another page of the list. */

@@ -1,0 +1,42 @@
+package dev.muster.api;
+
+import java.util.stream.Collectors;
+
+/** The parts of an audit entry as people read them: the same in the command, the dashboard and the log. Pure. */
+public final class AuditText {
+    private static final int MAX_LENGTH = 300;
+
+    private AuditText() {}
+
+    /** Shortens a name or a detail to the length that an entry may have. */
+    public static String shortened(String text) {
+        return text.codePointCount(0, text.length()) > MAX_LENGTH
+                ? text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH)) + "…"
+                : text;
+    }
+
+    public static String from(AuditEntry entry) {
+        return entry.getActor().getAddress().isEmpty()
+                ? "local"
+                : entry.getActor().getAddress();
+    }
+
+    /** Such as {@code service web, node elm}. */
+    public static String objects(AuditEntry entry) {
+        return entry.getSubjectsList().stream()
+                .map(subject ->
+                        type(subject) + " " + (subject.getName().isEmpty() ? subject.getId() : subject.getName()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Such as {@code service}. */
+    public static String type(AuditSubject subject) {
+        return subject.getType().isEmpty()
+                ? LetterCase.lower(subject.getKind().name().substring("KIND_".length()))
+                : subject.getType();
+    }
+
+    public static String result(AuditEntry entry) {
+        return entry.getResult().isEmpty() ? "done" : entry.getResult();
+    }
+}
