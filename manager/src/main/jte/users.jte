@@ -22,6 +22,11 @@
   </div>
 </section>
 <section class="part">
+  <header><h2>Links</h2></header>
+  <div class="acts"><p>A link from <code>muster dashboard</code> signs in as root, an admin without an account. <a href="/audit?actor=root&amp;action=Login">Logins by link</a></p><button data-ask="end-links">Sign out root…</button></div>
+</section>
+@template.act(id = "end-links", path = "/do/sign-out", title = "End all sessions that began with a link?", command = "muster user logout root", button = "Sign out", fields = Map.of("user", "root"), content = @`<p>If you came in by a link, your session ends too.</p>`)
+<section class="part">
   <header><h2>Roles</h2></header>
   <dl class="diff">
     <dt>viewer</dt><dd>sees everything but values of environment variables, and reads logs</dd>

@@ -44,7 +44,7 @@ export function showLogin(why) {
  * @returns {Promise<string>} what went wrong; empty if somebody is signed in now
  */
 export async function enter(who) {
-  const answer = await fetch('/login', { method: 'POST', body: JSON.stringify(who) });
+  const answer = await fetch('/login', { method: 'POST', headers: proof(), body: JSON.stringify(who) });
   if (!answer.ok) return (await answer.json()).message;
   localStorage.setItem(KEY, await answer.text());
   return '';

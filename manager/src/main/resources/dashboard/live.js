@@ -131,6 +131,7 @@ async function act(path, fields) {
     const told = await answer.json();
     if (!answer.ok) return told.message;
     showDone(told);
+    if (fields.then === 'sign-in') await enter({ name: String(fields.user).trim(), password: fields.password });
   }
   refresh();
   return '';

@@ -3,6 +3,7 @@ package dev.muster.manager.control;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
 import dev.muster.api.DashboardState;
+import dev.muster.http.HttpCaller;
 import dev.muster.manager.login.SessionEnds;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,9 +36,10 @@ public final class DashboardDoor {
         change("Logout", state -> SessionEnds.end(state, name, began, clock.instant()));
     }
 
-    /** Ends all current sessions of a user. */
-    public void endAll(String name) {
-        change("Logout", state -> SessionEnds.endAll(state, name, clock.instant()));
+    /** Ends all current sessions of somebody without an account: root, or a person of an identity provider. */
+    void endAll(String name) {
+        String stored = name.equals(HttpCaller.ROOT.name()) ? SessionEnds.OF_LINK : name;
+        change("EndSessions", state -> SessionEnds.endAll(state, stored, clock.instant()));
     }
 
     /** Records that the caller has signed in with a link or an identity provider. */

@@ -16,9 +16,11 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.UpdateUserResponse;
 import dev.muster.api.User;
+import dev.muster.http.HttpCaller;
 import dev.muster.http.UserRole;
 import dev.muster.manager.login.LoginDelays;
 import dev.muster.manager.login.Passwords;
+import dev.muster.manager.login.SessionEnds;
 import dev.muster.manager.login.SignIn;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -36,6 +38,7 @@ import java.util.regex.Pattern;
 public final class Users {
     private static final System.Logger LOG = System.getLogger(Users.class.getName());
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.@-]{0,63}");
+    private static final String ROOT = HttpCaller.ROOT.name();
     private static final int SHORTEST_PASSWORD = 12;
 
     /** A longer password is only an attempt to keep the manager busy. */
@@ -69,6 +72,10 @@ public final class Users {
         if (!NAME.matcher(name).matches()) {
             throw ControlFailure.invalid("invalid user name '" + name
                     + "': 1 to 64 letters, digits and ._@- are allowed, a letter or a digit first");
+        }
+        if (name.equalsIgnoreCase(ROOT)) {
+            throw ControlFailure.invalid("the name " + name
+                    + " is reserved for a manager's socket and the links of `muster dashboard`: choose another one");
         }
         boolean program = request.getRole().equals(MetricsTokens.ROLE)
                 && request.getPassword().isEmpty();
@@ -126,6 +133,18 @@ public final class Users {
 
     /** A change of role or password ends all sessions of the user. */
     public UpdateUserResponse update(UpdateUserRequest request) {
+        var name = request.getName();
+        if (request.getEndSessions() && (name.equals(ROOT) || name.startsWith(SessionEnds.OF_PROVIDER))) {
+            new DashboardDoor(transactions, clock).endAll(name);
+            // A cluster may have an account named root from an earlier version.
+            if (transactions.afterwards().userNamed(name).isEmpty()
+                    && request.getRole().isEmpty()
+                    && request.getPassword().isEmpty()) {
+                return UpdateUserResponse.newBuilder()
+                        .setUser(User.newBuilder().setName(name))
+                        .build();
+            }
+        }
         var role =
                 Optional.of(request.getRole()).filter(word -> !word.isEmpty()).map(Users::role);
         find(transactions.read(), request.getName());

@@ -48,6 +48,11 @@ final class Entrance {
         } else {
             halves = byPassword(exchange, form.text("name"), form.text("password"));
         }
+        // The new cookie replaces that of a link's session, which the browser then cannot end.
+        if (!form.has("code") && sessions.callerByLink(exchange, "").isPresent()) {
+            var _ = sessions.end(exchange);
+            tellOthers();
+        }
         exchange.responseHeader("Set-Cookie", halves.cookie())
                 .responseHeader("Cache-Control", "no-store")
                 .respond(200, "text/plain", halves.key().getBytes(StandardCharsets.UTF_8));

@@ -15,6 +15,12 @@ public final class SessionEnds {
     /** No session lasts longer, however much it is used. */
     public static final Duration LONGEST = Duration.ofDays(7);
 
+    /** The name of sessions that began with a link. */
+    public static final String OF_LINK = "";
+
+    /** The start of the names of people whom an identity provider has signed in. */
+    public static final String OF_PROVIDER = "oidc:";
+
     static final int MOST_OF_ONE = 16;
     static final int MOST_PEOPLE = 1000;
 

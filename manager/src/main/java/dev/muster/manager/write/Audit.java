@@ -72,10 +72,16 @@ final class Audit {
             var clients = ChangeDetail.clients(
                     state.cluster().get(), change.getObject().getCluster());
             if (!clients.isEmpty()) {
-                return AuditSubject.newBuilder()
-                        .setType("client")
-                        .setName(clients.getFirst().getName())
-                        .build();
+                return named("client", clients.getFirst().getName());
+            }
+            var ended = change.getObject().getCluster().getDashboard().getEndedList();
+            if (!ended.isEmpty()
+                    && !ended.equals(state.cluster().get().getDashboard().getEndedList())) {
+                return named(
+                        "user",
+                        ended.getLast().getName().isEmpty()
+                                ? "root"
+                                : ended.getLast().getName());
             }
         }
         var object = change.hasObject()
@@ -94,5 +100,9 @@ final class Audit {
                 .setId(key.id())
                 .setName(name)
                 .build();
+    }
+
+    private static AuditSubject named(String type, String name) {
+        return AuditSubject.newBuilder().setType(type).setName(name).build();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param grant determines the role: the epoch of a user's sessions, or the externally assigned role itself
  */
 public record Session(String name, String grant, Instant began) {
-    private static final String ROOT = "";
+    private static final String ROOT = SessionEnds.OF_LINK;
     private static final Duration IDLE = Duration.ofHours(12);
 
     static Session of(User user, Instant now) {
