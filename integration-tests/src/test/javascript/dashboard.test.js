@@ -118,6 +118,35 @@ test("a stack file is deployed after a look at what it changes", async () => {
   await page.getByText("command: sleep 1h").waitFor();
 });
 
+test("a variable that had a value is asked for again, and a preview that is out of date is renewed", async () => {
+  const deploy = page.getByRole("button", { name: "Deploy", exact: true });
+  const file = page.getByLabel("File", { exact: true });
+  const password = page.getByLabel("PASSWORD", { exact: true });
+  await open("/stacks/shop/deploy");
+  await file.fill(`${await file.inputValue()}\n    environment: [PASSWORD=$PASSWORD]`);
+  await password.fill("first");
+  await deploy.click();
+  await page.getByRole("link", { name: "Change and deploy…" }).click();
+  await page.getByRole("button", { name: "Show what it changes" }).click();
+  await page.getByRole("heading", { name: "PASSWORD needs a value." }).waitFor();
+  assert.equal(await deploy.count(), 0);
+  await password.fill("second");
+  await deploy.waitFor();
+
+  const colleague = await context.newPage();
+  await colleague.goto(`${site}/services/shop_cart`);
+  await colleague.getByRole("button", { name: "Change…" }).click();
+  await colleague.getByLabel("Memory at most").fill("64M");
+  await colleague.getByRole("button", { name: "Change", exact: true }).click();
+  await colleague.getByText("shop_cart is changed.").waitFor();
+  await colleague.close();
+  await deploy.click();
+  await page.getByText("the stack shop was changed by root since the preview").waitFor();
+  await page.locator("#plan").getByText("64M").waitFor();
+  await deploy.click();
+  await page.waitForURL(/stacks\/shop$/);
+});
+
 test("an update is paused, and goes on", async () => {
   await open("/services/slow");
   await page.getByRole("button", { name: "Restart…" }).click();

@@ -6,6 +6,7 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(frame = frame, crumb = @`@if(view.stack().isEmpty())<a href="/stacks">stacks</a>@else<a href="/stacks/${view.stack()}">${view.stack()}</a>@endif / deploy`, content = @`
 <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()}">
+<p class="wrong" role="alert" hidden></p>
 <div id="plan" aria-live="polite"></div>
 <section class="part">
   <header><h2>Stack file</h2><p>${view.note().isEmpty() ? "Files that it names are read by muster stack deploy only." : view.note()}</p></header>
@@ -19,7 +20,6 @@
       <div class="edit"><input type="hidden" name="name${number}" value="${file.getName()}"><ol aria-hidden="true"></ol><textarea name="file${number}" data-name="${file.getName()}" aria-label="${i == 0 ? "File" : file.getName()}" rows="20" spellcheck="false" required placeholder="services:">
 ${file.getText()}</textarea></div>
     @endfor
-    <p class="wrong" role="alert" hidden></p>
     </div>
     <div class="form">
       <label>Name of the stack <input name="stack" value="${view.stack()}" required></label>

@@ -4,6 +4,8 @@
   <header><h2>Changes</h2></header>
   <div class="stack">
   <p class="vh">${plan.sentence()}</p>
+  @for(var variable : plan.lost())<div class="diag" data-lost="${variable.name()}"><i class="m warn"></i><p><b>${variable.name()} ${variable.certain() ? "had" : "may have had"} a value in the last deploy.</b> Values are not kept: enter it again below.<br>
+  <label class="tick"><input type="checkbox" name="unset.${variable.name()}" value="1" checked="${variable.accepted()}"> Deploy without a value for ${variable.name()}</label></p></div>@endfor
   @if(!plan.previewed().isEmpty())<div class="acts"><button class="main" name="previewed" value="${plan.previewed()}">Deploy</button></div>@endif
   @if(!plan.notes().isEmpty())<ol class="well">@for(var note : plan.notes())<li data-line="${note.line() > 0 ? Integer.toString(note.line()) : null}" data-file="${note.file()}" data-short="${note.what()}">${note.text()}</li>@endfor</ol>@endif
   @if(!plan.changes().isEmpty())

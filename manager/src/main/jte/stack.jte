@@ -1,7 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.StackView
 @import dev.muster.http.UserRole
-@import java.util.Map
 @param Frame frame
 @param StackView view
 !{var may = frame.may(UserRole.OPERATOR);}
@@ -39,7 +38,7 @@
   </div>
 </section>
 @if(may)
-@template.act(id = "remove", path = "/do/remove-stack", title = "Remove " + view.name() + "?", command = "muster stack rm " + view.name(), button = "Remove", fields = Map.of("stack", view.name()), content = @`<p>${view.goes()}</p>
+@template.act(id = "remove", path = "/do/remove-stack", title = "Remove " + view.name() + "?", command = "muster stack rm " + view.name(), button = "Remove", fields = view.fields(), content = @`<p>${view.goes()}</p>
   <table><tbody>@for(var row : view.services())<tr><td class="one"><i class="m ${row.health().running() > 0 ? "bad" : "off"}"></i><b>${row.health().name()}</b></td><td class="soft">${row.health().running()} tasks stop</td></tr>@endfor</tbody></table>
   <label>Type its name <input name="name" autocomplete="off" required></label>`)
 @endif

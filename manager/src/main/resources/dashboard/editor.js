@@ -54,8 +54,10 @@ function variables() {
   if (!place) return;
   const lines = files().flatMap(area => area.value.split('\n')).filter(line => !line.trimStart().startsWith('#'));
   const names = new Set(lines.flatMap(line => [...line.replaceAll('$$', '').matchAll(VARIABLE)].map(found => found[1])));
+  // A file can also take a variable by its name alone.
+  for (const lost of document.querySelectorAll('#plan [data-lost]')) names.add(lost.getAttribute('data-lost') || '');
   for (const label of [...place.children]) {
-    if (label instanceof HTMLElement && !names.delete(label.dataset.variable || '')) label.remove();
+    if (label instanceof HTMLElement && !names.delete(label.dataset.variable || '') && !label.querySelector('input')?.value && !label.contains(document.activeElement)) label.remove();
   }
   for (const name of names) {
     const label = document.createElement('label');
@@ -63,6 +65,8 @@ function variables() {
     label.textContent = `${name} `;
     const input = document.createElement('input');
     input.name = `variable.${name}`;
+    input.type = 'password';
+    input.autocomplete = 'new-password';
     input.placeholder = 'not set';
     label.append(input);
     place.append(label);
@@ -79,7 +83,7 @@ function say() {
   mark.className = `m ${plan.dataset.mark}`;
 }
 
-const told = new MutationObserver(() => { say(); number(); });
+const told = new MutationObserver(() => { say(); number(); variables(); });
 
 document.addEventListener('shown', () => {
   const plan = document.getElementById('plan');
@@ -93,6 +97,7 @@ document.addEventListener('input', event => {
   const form = /** @type {Element} */ (event.target).closest('#deploy');
   if (!(form instanceof HTMLFormElement)) return;
   if (event.target instanceof HTMLTextAreaElement) { variables(); number(); }
+  form.querySelector(':scope > .wrong')?.setAttribute('hidden', '');
   // The preview no longer matches what would be deployed.
   form.querySelector('[name=previewed]')?.setAttribute('disabled', '');
   clearTimeout(later);

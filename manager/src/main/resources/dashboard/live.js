@@ -259,6 +259,7 @@ document.addEventListener('submit', async event => {
     reveal(`<h2>${escaped(wrong)}</h2>`);
   }
   if (!wrong) form.closest('dialog')?.close();
+  if (wrong && form.id === 'deploy') preview();
   if (!wrong && form.id === 'deploy') go('/stacks/' + encodeURIComponent(String(new FormData(form).get('stack'))));
 });
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Stack files, with the context in which they are read.
@@ -59,9 +60,18 @@ public record StackFiles(
         Optional<Value.Mapping> merged = load(surroundings, true);
         Optional<StackSpec> specs = merged.map(new StackConverter(stack, surroundings)::convert);
         checkEncoding(surroundings);
+        Variables variables = surroundings.variables();
+        Map<Boolean, List<String>> byValue = variables.names().stream()
+                .sorted()
+                .collect(Collectors.partitioningBy(
+                        name -> !variables.named(name).orElse("").isEmpty()));
         return surroundings.problems().none() && specs.isPresent()
                 ? new StackResult.Parsed(
-                        specs.get(), surroundings.warnings(), new Places(new Namespace(stack), merged.get()))
+                        specs.get(),
+                        surroundings.warnings(),
+                        new Places(new Namespace(stack), merged.get()),
+                        byValue.getOrDefault(true, List.of()),
+                        byValue.getOrDefault(false, List.of()))
                 : new StackResult.Invalid(surroundings.problems().all());
     }
 

@@ -14,8 +14,10 @@ public sealed interface StackResult {
      * The specs to deploy.
      *
      * @param places finds the position in the files for the cluster's messages about the specs
+     * @param set,unset the variables that the files use: those with a value that is not empty, and the others
      */
-    record Parsed(StackSpec specs, List<String> warnings, Places places) implements StackResult {
+    record Parsed(StackSpec specs, List<String> warnings, Places places, List<String> set, List<String> unset)
+            implements StackResult {
         public Parsed {
             warnings = List.copyOf(warnings);
         }

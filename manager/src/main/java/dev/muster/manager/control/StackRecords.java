@@ -28,13 +28,16 @@ final class StackRecords {
         var record = stored.map(Stack::toBuilder)
                 .orElseGet(() -> Stack.newBuilder().setId(name))
                 .clearFiles()
+                .clearVariables()
                 .addAllFiles(StackTexts.bounded(request.getFilesList()))
-                .setActor(changes.actor().orElseGet(Actor::getDefaultInstance))
-                .build();
+                .setActor(changes.actor().orElseGet(Actor::getDefaultInstance));
+        if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MOST_BYTES) {
+            record.setVariables(request.getVariables());
+        }
         if (stored.isPresent()) {
-            changes.update(record);
+            changes.update(record.build());
         } else {
-            changes.create(record);
+            changes.create(record.build());
         }
     }
 

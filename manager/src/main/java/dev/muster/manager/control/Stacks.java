@@ -6,6 +6,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RemoveStackResponse;
+import dev.muster.api.Stack;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -14,6 +15,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Stacks: all of a stack's objects are deployed, or removed, in one change. */
@@ -42,12 +44,17 @@ public final class Stacks {
                 ? plan(before, scratch(), labelled).decide(decided.services(), labelled.getPrune())
                 : transactions.commit("ApplyStack", (state, changes) -> {
                     StackRecords.keep(state, changes, labelled);
-                    return plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
+                    var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
+                    PlanIds.require(state, labelled, done.actions());
+                    return done;
                 });
         var response = ApplyStackResponse.newBuilder()
                 .addAllActions(plan.actions())
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
+        if (request.getDryRun()) {
+            response.setPlanId(PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions()));
+        }
         for (var network : labelled.getStack().getNetworksList()) {
             if (before.networkNamed(network.getAnnotations().getName()).isEmpty()) {
                 response.addAllWarnings(Networks.warnings(before, network));
@@ -133,5 +140,12 @@ public final class Stacks {
                 .setName(name)
                 .setId(id)
                 .build();
+    }
+
+    /** The variables that had a value in the stack's last deploy; empty if that is not known. */
+    public Optional<List<String>> variables(String stack) {
+        return Optional.ofNullable(transactions.read().stacks().get(stack))
+                .filter(Stack::hasVariables)
+                .map(record -> record.getVariables().getNamesList());
     }
 }

@@ -3,6 +3,8 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.StackAction;
+import dev.muster.api.StackVariables;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFailure;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +28,7 @@ import java.util.function.Supplier;
 final class Deployment {
     private static final String FILE = "file";
     private static final String VARIABLE = "variable.";
+    private static final String UNSET = "unset.";
     private static final int MOST_FILES = 20;
 
     private final Supplier<Control> control;
@@ -38,8 +42,10 @@ final class Deployment {
         return switch (parse(form)) {
             case StackResult.Parsed parsed -> {
                 try {
-                    yield PlanView.of(
-                            apply(request(form, parsed).setDryRun(true)), parsed.warnings(), form.fingerprint());
+                    var plan = apply(request(form, parsed).setDryRun(true));
+                    var lost = lost(form, parsed, plan);
+                    boolean ready = lost.stream().allMatch(PlanView.Lost::accepted);
+                    yield PlanView.of(plan, parsed.warnings(), lost, ready ? fingerprint(form) + plan.getPlanId() : "");
                 } catch (ControlFailure refusal) {
                     yield PlanView.refused(List.of(refusal.text()));
                 }
@@ -49,16 +55,39 @@ final class Deployment {
         };
     }
 
-    /** Deploys exactly the previewed content, and refuses a form that differs from it. */
+    /**
+     * The variables that have no value now, but had one. Values are not kept, so the user must enter each again or accept
+     * its loss. If it is not known which had one, any may have, as far as the deploy updates something.
+     */
+    private List<PlanView.Lost> lost(Form form, StackResult.Parsed parsed, ApplyStackResponse plan) {
+        Optional<List<String>> known =
+                control.get().stacks().variables(parsed.specs().getNamespace());
+        boolean updates =
+                plan.getActionsList().stream().anyMatch(action -> action.getAction() == StackAction.Action.UPDATE);
+        return parsed.unset().stream()
+                .filter(name -> known.map(names -> names.contains(name)).orElse(updates))
+                .map(name -> new PlanView.Lost(name, known.isPresent(), form.has(UNSET + name)))
+                .toList();
+    }
+
+    /** Does exactly what was previewed. Refuses if the form or the stack has changed since. */
     String deploy(Form form) {
-        if (!form.text("previewed").equals(form.without("previewed").fingerprint())) {
+        String fingerprint = fingerprint(form);
+        String previewed = form.text("previewed");
+        if (!previewed.startsWith(fingerprint) || previewed.equals(fingerprint)) {
             throw new HttpFailure(409, "The file has changed since you looked at what it does. Look again first.");
         }
         if (!(parse(form) instanceof StackResult.Parsed parsed)) {
             throw new HttpFailure(409, "The file has mistakes. Look at what it does first.");
         }
-        apply(request(form, parsed));
+        apply(request(form, parsed).setPlanId(previewed.substring(fingerprint.length())));
         return form.text("stack") + " is being deployed.";
+    }
+
+    /** Without the fields of the preview itself, which come and go with it. */
+    private static String fingerprint(Form form) {
+        return form.without(name -> name.equals("previewed") || name.startsWith(UNSET))
+                .fingerprint();
     }
 
     private ApplyStackResponse apply(ApplyStackRequest.Builder request) {
@@ -70,6 +99,7 @@ final class Deployment {
                 .setStack(parsed.specs())
                 .setPrune(form.has("prune"))
                 .setResolveImage(ResolveImage.CHANGED)
+                .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
                 .addAllFiles(StackTexts.kept(sources(form)));
     }
 

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The data that a page sends when a button is pressed: named texts, as JSON. */
 record Form(Map<String, String> fields) {
@@ -85,9 +86,9 @@ record Form(Map<String, String> fields) {
         }
     }
 
-    Form without(String name) {
+    Form without(Predicate<String> names) {
         Map<String, String> others = new TreeMap<>(fields);
-        others.remove(name);
+        others.keySet().removeIf(names);
         return new Form(others);
     }
 

@@ -1,11 +1,13 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.ListServicesRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JteplanGenerated;
 import dev.muster.manager.dashboard.view.PlanView;
+import dev.muster.manager.dashboard.view.Stacks;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,6 +37,14 @@ final class StackActions {
     private Done remove(Form form) {
         String stack = form.text("stack");
         form.confirms(stack);
+        boolean unseen = form.has("services")
+                && control.get().services().list(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
+                        .filter(service ->
+                                Stacks.of(service.getSpec().getAnnotations()).equals(stack))
+                        .anyMatch(service -> !form.text("services").contains(service.getId()));
+        if (unseen) {
+            throw Form.changed();
+        }
         int removed = control.get()
                 .stacks()
                 .remove(RemoveStackRequest.newBuilder().setNamespace(stack).build())

@@ -57,7 +57,10 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
         var change = FieldChange.newBuilder().setField(name).setHidden(hidden);
         before.ifPresent(value -> change.setBefore(hidden ? "" : value.text()));
         after.ifPresent(value -> change.setAfter(hidden ? "" : value.text()));
-        return change.build();
+        return change.setEmptied(hidden
+                        && before.isPresent()
+                        && after.filter(value -> value.exact().equals("")).isPresent())
+                .build();
     }
 
     private static boolean isRepetition(String name) {

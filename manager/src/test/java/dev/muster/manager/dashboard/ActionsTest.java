@@ -151,7 +151,7 @@ class ActionsTest {
         assertThat(plan).contains("shop_web", "is created");
         assertThat(states.current().serviceNamed("shop_web")).isEmpty();
 
-        String previewed = plan.replaceFirst("(?s).*name=\"previewed\" value=\"([0-9a-f]+)\".*", "$1");
+        String previewed = plan.replaceFirst("(?s).*name=\"previewed\" value=\"([^\"]+)\".*", "$1");
         form.put("previewed", previewed);
         post("/do/deploy", form);
         assertThat(states.current()

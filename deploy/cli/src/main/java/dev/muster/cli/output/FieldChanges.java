@@ -16,7 +16,8 @@ public final class FieldChanges {
         String before = value(change, change.getBefore(), change.getAfter());
         String after = value(change, change.getAfter(), change.getBefore());
         if (change.hasBefore() && change.hasAfter()) {
-            return "~ " + name + ": " + (change.getHidden() ? "changed" : before + " -> " + after);
+            return "~ " + name + ": "
+                    + (change.getEmptied() ? "emptied" : change.getHidden() ? "changed" : before + " -> " + after);
         }
         String only = change.hasBefore() ? before : after;
         return (change.hasBefore() ? "- " : "+ ") + name + (only.isEmpty() ? "" : ": " + only);

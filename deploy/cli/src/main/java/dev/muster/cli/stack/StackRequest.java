@@ -10,6 +10,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
+import dev.muster.api.StackVariables;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -61,6 +62,7 @@ record StackRequest(ApplyStackRequest request, Places places) {
                 .setStack(parsed.specs())
                 .setPrune(invocation.is("prune"))
                 .setResolveImage(resolve)
+                .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
                 .addAllFiles(StackTexts.kept(files.sources()));
         if (invocation.is("with-registry-auth")) {
             request.putAllRegistryAuths(auths(invocation, parsed.specs()));

@@ -17,7 +17,15 @@ import java.util.List;
  * @param notes warnings or errors
  * @param previewed identifies exactly the previewed content; empty if it cannot be deployed
  */
-public record PlanView(Mark mark, String sentence, List<Change> changes, List<Note> notes, String previewed) {
+public record PlanView(
+        Mark mark, String sentence, List<Change> changes, List<Note> notes, List<Lost> lost, String previewed) {
+    /**
+     * A variable that would lose its value.
+     *
+     * @param certain whether it is known to have had one
+     * @param accepted whether the user has agreed to deploy without one
+     */
+    public record Lost(String name, boolean certain, boolean accepted) {}
 
     /** An object that is created, updated or removed. */
     public record Change(String kind, String name, String does, String restarts, List<Field> fields) {}
@@ -45,6 +53,7 @@ public record PlanView(Mark mark, String sentence, List<Change> changes, List<No
                 problems.size() == 1 ? "The file has a mistake." : "The file has " + problems.size() + " mistakes.",
                 List.of(),
                 problems.stream().map(problem -> note(problem, one)).toList(),
+                List.of(),
                 "");
     }
 
@@ -66,10 +75,11 @@ public record PlanView(Mark mark, String sentence, List<Change> changes, List<No
                 "The cluster refuses this stack.",
                 List.of(),
                 reasons.stream().map(Note::of).toList(),
+                List.of(),
                 "");
     }
 
-    public static PlanView of(ApplyStackResponse response, List<String> warnings, String previewed) {
+    public static PlanView of(ApplyStackResponse response, List<String> warnings, List<Lost> lost, String previewed) {
         List<Change> changes = response.getActionsList().stream()
                 .filter(action -> action.getAction() != StackAction.Action.UNCHANGED)
                 .map(PlanView::change)
@@ -83,11 +93,19 @@ public record PlanView(Mark mark, String sentence, List<Change> changes, List<No
                         + (restarts == 0 ? "no task." : Words.count(restarts, "task.", "tasks."));
         var notes = new ArrayList<>(warnings);
         notes.addAll(response.getWarningsList());
+        List<String> needed =
+                lost.stream().filter(one -> !one.accepted()).map(Lost::name).toList();
+        if (!needed.isEmpty()) {
+            sentence = needed.size() == 1
+                    ? needed.getFirst() + " needs a value."
+                    : needed.size() + " variables need a value.";
+        }
         return new PlanView(
-                changes.isEmpty() ? Mark.OK : Mark.RUN,
+                !lost.isEmpty() ? Mark.WARN : changes.isEmpty() ? Mark.OK : Mark.RUN,
                 sentence,
                 changes,
                 notes.stream().map(Note::of).toList(),
+                lost,
                 previewed);
     }
 
@@ -118,6 +136,8 @@ public record PlanView(Mark mark, String sentence, List<Change> changes, List<No
         return new Field(
                 name,
                 change.hasBefore() ? "set" : "not set",
-                change.hasAfter() ? (change.hasBefore() ? "changed" : "set") : "not set");
+                change.hasAfter()
+                        ? (change.getEmptied() ? "empty" : change.hasBefore() ? "changed" : "set")
+                        : "not set");
     }
 }

@@ -8,7 +8,9 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A stack's page: its objects and its last deploy. Pure.
@@ -162,5 +164,14 @@ public record StackView(
                                 + ".",
                         name);
         };
+    }
+
+    /** The fields of the form that removes the stack: its name, and the ids of the services that were shown. */
+    public Map<String, String> fields() {
+        return Map.of(
+                "stack",
+                name,
+                "services",
+                services.stream().map(row -> row.health().id()).collect(Collectors.joining(" ")));
     }
 }

@@ -3,14 +3,14 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Annotations;
 
 /** To which stack objects belong. Pure. */
-final class Stacks {
+public final class Stacks {
     /** The label that names an object's stack. */
     static final String LABEL = "com.docker.stack.namespace";
 
     private Stacks() {}
 
     /** Empty if it belongs to none. */
-    static String of(Annotations annotations) {
+    public static String of(Annotations annotations) {
         return annotations.getLabelsOrDefault(LABEL, "");
     }
 }
