@@ -29,6 +29,10 @@ final class Deployment {
     private static final String FILE = "file";
     private static final String VARIABLE = "variable.";
     private static final String UNSET = "unset.";
+
+    /** Every reading of stack files looks for it. */
+    private static final String PROFILES = "COMPOSE_PROFILES";
+
     private static final int MOST_FILES = 20;
 
     private final Supplier<Control> control;
@@ -65,7 +69,7 @@ final class Deployment {
         boolean updates =
                 plan.getActionsList().stream().anyMatch(action -> action.getAction() == StackAction.Action.UPDATE);
         return parsed.unset().stream()
-                .filter(name -> known.map(names -> names.contains(name)).orElse(updates))
+                .filter(name -> known.map(names -> names.contains(name)).orElse(updates && !name.equals(PROFILES)))
                 .map(name -> new PlanView.Lost(name, known.isPresent(), form.has(UNSET + name)))
                 .toList();
     }
