@@ -7,7 +7,6 @@ import dev.muster.api.Durations;
 import dev.muster.api.ExternalCa;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
-import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.Kind;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
@@ -18,7 +17,6 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
-import dev.muster.manager.dashboard.page.JteunlockKeyGenerated;
 import dev.muster.manager.dashboard.view.ClusterSettingsView;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.SyntaxFailure;
@@ -104,15 +102,18 @@ final class ClusterActions {
                 "The root certificate is being replaced. This page shows when all nodes have new certificates.");
     }
 
-    private Outcome settings(Form form) {
+    /** Autolock is left to the command: a new key ends all sessions, also the one that would have to show it. */
+    private Done settings(Form form) {
         ClusterSpec before = cluster().getCluster().getSpec();
+        if (form.has("autolock") && !before.getAutolock()) {
+            throw new HttpFailure(409, "To lock the managers, run muster swarm update --autolock: it prints the key.");
+        }
         ClusterSpec.Builder spec = before.toBuilder()
                 .setTaskHistoryLimit(integer(form, "history"))
                 .setHeartbeatPeriod(duration(form, "heartbeat"))
                 .setNodeCertExpiry(duration(form, "expiry"))
                 .setSnapshotInterval(form.number("interval"))
                 .setKeepOldSnapshots(form.number("snapshots"))
-                .setAutolock(form.has("autolock"))
                 .clearExternalCas();
         form.text("authorities")
                 .lines()
@@ -120,13 +121,7 @@ final class ClusterActions {
                 .filter(url -> !url.isEmpty())
                 .forEach(url -> spec.addExternalCas(authority(before, url)));
         Cluster after = update(form, UpdateClusterRequest.newBuilder().setSpec(spec));
-        if (after.getSpec().getAutolock() && !before.getAutolock()) {
-            String key = control.get()
-                    .clusters()
-                    .unlockKey(GetUnlockKeyRequest.getDefaultInstance())
-                    .getUnlockKey();
-            return new Part(Pages.write(out -> JteunlockKeyGenerated.render(out, null, key)));
-        }
+
         var back = new TreeMap<>(ClusterSettingsView.of(before).fields());
         back.put("version", Long.toString(after.getMeta().getVersion()));
         return new Done("The settings are changed.", "Undo", "/do/settings", back);

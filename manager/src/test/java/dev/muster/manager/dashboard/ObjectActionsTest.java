@@ -31,7 +31,6 @@ import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageBook;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
-import dev.muster.pki.UnlockKey;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -254,13 +253,20 @@ class ObjectActionsTest {
     }
 
     @Test
-    void lockingTheManagersShowsTheKey() {
+    void theSettingsNeitherLockNorUnlockTheManagers() {
         var form = new HashMap<>(cluster("autolock", "1"));
         form.putAll(Map.of("history", "5", "heartbeat", "5s", "expiry", "720h", "interval", "5000"));
         form.putAll(Map.of("snapshots", "1", "authorities", ""));
-        String shown = post("settings", form);
-        assertThat(shown).contains(new UnlockKey(state().cluster().orElseThrow().getUnlockKey()).text());
-        assertThat(look("/health")).doesNotContain("SWMKEY");
+        assertThatThrownBy(() -> post("settings", form)).hasMessageContaining("muster swarm update --autolock");
+        assertThat(state().cluster().orElseThrow().getUnlockKey()).isEmpty();
+        assertThat(look("/health")).doesNotContain("name=\"autolock\"");
+
+        control.clusters().lock();
+        var key = state().cluster().orElseThrow().getUnlockKey();
+        form.remove("autolock");
+        form.putAll(cluster("history", "3"));
+        post("settings", form);
+        assertThat(state().cluster().orElseThrow().getUnlockKey()).isNotEmpty().isEqualTo(key);
     }
 
     @Test

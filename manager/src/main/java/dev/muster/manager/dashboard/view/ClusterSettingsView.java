@@ -5,7 +5,6 @@ import dev.muster.api.ExternalCa;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.stack.grammar.GoDuration;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -36,7 +35,7 @@ public record ClusterSettingsView(
 
     /** The settings as form fields. */
     public Map<String, String> fields() {
-        var fields = new TreeMap<>(Map.of(
+        return Map.of(
                 "history",
                 Long.toString(history),
                 "heartbeat",
@@ -48,10 +47,6 @@ public record ClusterSettingsView(
                 "snapshots",
                 Long.toString(snapshots),
                 "authorities",
-                authorities));
-        if (autolock) {
-            fields.put("autolock", "1");
-        }
-        return fields;
+                authorities);
     }
 }
