@@ -64,7 +64,7 @@ cluster_guide() { junit guide integration-tests "$of_guide"; }
 cluster_dashboard() { junit dashboard integration-tests "$of_dashboard"; }
 cluster_others() { junit others integration-tests "(?!$of_clients|$of_managers|$of_guide|$of_dashboard).*IT"; }
 
-linters="test_scripts test_other_languages test_monitoring test_jdk"
+linters="test_scripts test_other_languages test_monitoring test_jdk test_repetition"
 units="test_manager test_worker test_overlay test_other_modules test_simulation"
 on_clusters="cluster_clients cluster_managers cluster_others cluster_guide cluster_dashboard"
 
@@ -82,11 +82,11 @@ if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
 elif [ -n "$clusters" ]; then
     side_by_side "$on_clusters test_package $units" "$on_clusters test_package $units" "$units"
-    job failed_classes_alone
+    job late_classes_alone
     job test_quickstart
 else
     side_by_side "$units" "$units"
-    job failed_classes_alone
+    job late_classes_alone
     skip "real clusters, package, quickstart.sh" "--no-cluster was given"
 fi
 print_tally

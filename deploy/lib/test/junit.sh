@@ -3,7 +3,10 @@
 # Needs $tree and $results; sourced after tally.sh.
 
 # If more classes than this fail, the load of the other jobs is not the cause.
-most_classes_again=3
+max_classes_again=3
+
+# All tests that draw faults at random use this seed, also when they run again.
+seed=${MUSTER_SEED:-$RANDOM}
 
 # launch NAME MODULE PATTERN: runs the classes whose names match after "dev.muster.". Writes $results/NAME/outcomes.
 launch() {
@@ -14,20 +17,21 @@ launch() {
     (cd "$tree/$2" && exec env --default-signal=INT,QUIT timeout --foreground --kill-after 30 40m "$JAVA_HOME/bin/java" -ea \
         -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= \
-        -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
+        -Dmuster.seed="$seed" -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
         org.junit.platform.console.ConsoleLauncher execute \
         --scan-classpath target/test-classes --include-classname "dev[.]muster[.]($3)" --fail-if-no-tests \
         --details testfeed --disable-banner --disable-ansi-colors --reports-dir "$folder") >"$folder/output" 2>&1 || status=$?
     outcomes "$folder/TEST-junit-jupiter.xml" >"$folder/outcomes" || status=1
     if [ "$status" -eq 0 ]; then return; fi
     sed -n '/^Failures (/,$p' "$folder/output" | cut -c1-400 >&2
-    if ! grep -q ^failed "$folder/outcomes"; then
+    if ! grep -qE '^(failed|late)' "$folder/outcomes"; then
         tail -40 "$folder/output" >&2
         fail "the tests of $1 ended with status $status"
     fi
 }
 
-# outcomes REPORT: a line for each test, with tabs between "passed", "failed" or "skipped", class, name, seconds and reason.
+# outcomes REPORT: a line for each test, with tabs between its outcome, class, name, seconds and reason. The outcome is
+# "passed", "skipped", "failed", or "late": a TimeoutException, or a failure whose message begins with "time limit:".
 outcomes() {
     awk -v OFS='\t' '
         function attribute(key) {
@@ -35,7 +39,8 @@ outcomes() {
         }
         /^<testcase / { outcome = "passed"; reason = ""; name = attribute("name"); time = attribute("time")
                         class = attribute("classname"); sub(/^dev[.]muster[.]/, "", class); sub(/[$].*/, "", class) }
-        /^<(failure|error)[ >]/ { outcome = "failed"; reason = substr(attribute("message"), 1, 600) }
+        /^<(failure|error)[ >]/ { outcome = "failed"; reason = substr(attribute("message"), 1, 600)
+                                  if (reason ~ /^[[]?time limit:/ || attribute("type") ~ /TimeoutException$/) outcome = "late" }
         /^<skipped/ { outcome = "skipped"; reason = $0; gsub(/^.*CDATA\[|\]\]>.*$/, "", reason) }
         /^<\/testcase>/ { print outcome, class, name, time, reason }' "$1"
 }
@@ -54,32 +59,52 @@ count() {
     say "$passed tests passed"
 }
 
-# junit NAME MODULE PATTERN: a class with a failure is left for failed_classes_alone to count.
-junit() {
-    local outcomes=$results/$1/outcomes failed=$results/$1/failed-classes class
-    step "tests: $1"
-    launch "$@"
-    awk -F '\t' '$1 == "failed" { print FS $2 FS }' "$outcomes" | sort -u >"$failed"
-    count < <(grep -vFf "$failed" "$outcomes")
-    while read -r class; do printf '%s %s %s %s\n' "$1" "$2" "$class" "$PATH" >>"$results/again"; done <"$failed"
+# late_classes OUTCOMES: the classes that ran into a time limit and gave no wrong result, each between tabs.
+late_classes() {
+    awk -F '\t' '$1 == "late" { late[$2] } $1 == "failed" { wrong[$2] }
+        END { for (class in late) if (!(class in wrong)) print FS class FS }' "$1"
 }
 
-# Elections and heartbeats have time limits, which a machine that is busy with other jobs can miss. So a class that failed there
-# runs once more with the machine to itself. That run counts; the first failure is listed at the end.
-failed_classes_alone() {
-    local name module class path first second
+# junit NAME MODULE PATTERN: a late class is left for late_classes_alone to count.
+junit() {
+    local outcomes=$results/$1/outcomes late=$results/$1/late-classes class
+    step "tests: $1, seed $seed"
+    launch "$@"
+    late_classes "$outcomes" >"$late"
+    count < <(grep -vFf "$late" "$outcomes")
+    while read -r class; do printf '%s %s %s %s\n' "$1" "$2" "$class" "$PATH" >>"$results/again"; done <"$late"
+}
+
+# Elections and heartbeats have time limits, which a machine that is busy with other jobs can miss. So a late class runs
+# once more with the machine to itself. That run counts, and the class is listed at the end. A wrong result never runs again.
+late_classes_alone() {
+    local name module class path first
     while read -r -u 3 name module class path; do
         first=$(grep -F $'\t'"$class"$'\t' "$results/$name/outcomes")
-        if [ "$(wc -l <"$results/again")" -gt "$most_classes_again" ]; then
+        if [ "$(wc -l <"$results/again")" -gt "$max_classes_again" ]; then
             count <<<"$first"
             continue
         fi
         step "alone: $class"
+        grep ^late <<<"$first" | cut -f 2,3,5 >>"$results/repeated"
         PATH=$path launch "$name-$class" "$module" "$class"
-        second=$results/$name-$class/outcomes
-        count <"$second"
-        if grep -q ^passed "$second" && ! grep -q ^failed "$second"; then
-            grep ^failed <<<"$first" | cut -f 2,3,5 >>"$results/unsteady"
-        fi
+        count <"$results/$name-$class/outcomes"
     done 3<"$results/again"
+}
+
+# Checks which failures may run again.
+test_repetition() {
+    local report=$results/sample.xml class type message
+    step "only time limits are repeated"
+    while read -r class type message; do
+        printf '<testcase name="t" classname="dev.muster.%s" time="1">\n<failure message="%s" type="%s">\n</testcase>\n' \
+            "$class" "$message" "$type"
+    done >"$report" <<'END'
+Slow AssertionError time limit: a leader
+Hung java.util.concurrent.TimeoutException t() timed out
+Wrong AssertionError a write is lost, within the time limit: 7
+Both AssertionError time limit: a leader
+Both AssertionError a stack trace in the log
+END
+    if [ "$(late_classes <(outcomes "$report") | sort | xargs)" = "Hung Slow" ]; then pass; else fail "the choice of classes to repeat"; fi
 }

@@ -15,7 +15,7 @@ skip() { printf '%s: %s\n' "$1" "$2" >>"$results/skipped"; }
 start_tally() {
     rm -rf "$results"
     mkdir -p "$results"
-    touch "$results"/{passed,failed,skipped,unsteady,again,times}
+    touch "$results"/{passed,failed,skipped,repeated,again,times}
 }
 
 # list FILE TITLE
@@ -29,7 +29,7 @@ list() {
 print_tally() {
     list times "seconds of each job"
     list skipped skipped
-    list unsteady "UNSTEADY (failed beside other jobs, passed alone)"
+    list repeated "REPEATED (ran into a time limit beside other jobs, and ran again alone)"
     list failed FAILED
     step "done; the logs are in $results"
     printf '%d passed, %d failed, %d skipped\n' "$(awk '{ sum += $1 } END { print sum + 0 }' "$results/passed")" \

@@ -55,15 +55,15 @@ public final class Background implements AutoCloseable {
     public void ends(Duration bound) {
         try {
             if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError(
-                        String.join(" ", command) + " did not end within " + bound.toSeconds() + " s\n" + out());
+                throw new AssertionError(Eventually.TIME_LIMIT + String.join(" ", command) + " did not end within "
+                        + bound.toSeconds() + " s\n" + out());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for " + command, e);
         }
         if (process.exitValue() != 0) {
-            throw new AssertionError(new Run(command, process.exitValue(), out(), "").toString());
+            throw new Run(command, process.exitValue(), out(), "").failure("");
         }
     }
 

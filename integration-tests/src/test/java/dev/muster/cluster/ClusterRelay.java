@@ -63,13 +63,10 @@ final class ClusterRelay implements AutoCloseable {
             cluster.type(1, REMOVE).ok();
             Eventually.within(SOON, () -> cluster.type(1, REMOVE_NETWORKS).ok());
             Eventually.within(SOON, () -> assertThat(standings(cluster)).isEqualTo(standings(shape)));
-            assertThat(cluster.type(1, "grep -h -A 5 '^Exception in thread' " + cluster.dir() + "/node-*/log")
-                            .out())
-                    .as("what nobody caught in a daemon")
-                    .isEmpty();
+            cluster.requireCleanLogs();
         } catch (AssertionError e) {
             e.addSuppressed(new AssertionError(cluster.logs()));
-            cluster.close();
+            cluster.remove();
             throw e;
         }
         waiting = new Waiting(cluster, shape);

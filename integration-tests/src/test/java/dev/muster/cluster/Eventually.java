@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits for a condition, with a timeout. */
 public final class Eventually {
+    /** Begins the message of a failure for which {@code deploy/test.sh} runs a class again. */
+    static final String TIME_LIMIT = "time limit: ";
+
     private static final Duration STEP = Duration.ofMillis(250);
 
     /** Assertions that may fail for a while. */
@@ -35,6 +38,7 @@ public final class Eventually {
             LockSupport.parkNanos(STEP.toNanos());
         }
         throw new AssertionError(
-                "still so after " + bound.toSeconds() + " s: " + (last == null ? "" : last.getMessage()), last);
+                TIME_LIMIT + "still so after " + bound.toSeconds() + " s: " + (last == null ? "" : last.getMessage()),
+                last);
     }
 }

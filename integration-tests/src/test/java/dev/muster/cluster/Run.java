@@ -7,15 +7,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** The result of a command. */
 public record Run(List<String> command, int exit, String out, String err) {
+    private static final Pattern GAVE_UP_WAITING =
+            Pattern.compile("(?i)timed out|timeout was reached|deadline.exceeded|in time\\b");
+
     /** Standard output without the line end; throws if the command failed. */
     public String ok() {
         if (exit != 0) {
-            throw new AssertionError(this + "");
+            throw failure("");
         }
         return out.stripTrailing();
+    }
+
+    /** This outcome as the failure of a test, followed by further text. */
+    AssertionError failure(String more) {
+        boolean late = exit == 124 || GAVE_UP_WAITING.matcher(err).find();
+        return new AssertionError((late ? Eventually.TIME_LIMIT : "") + this + more);
     }
 
     public List<String> lines() {

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +53,11 @@ public final class TestCluster implements AutoCloseable {
         return start(options, "--no-swarm", "--managers", "1", "--workers", "" + (hosts - 1));
     }
 
+    /** Starts a swarm of managers and workers, and returns when every node is ready. */
+    public static TestCluster swarm(int managers, int workers) {
+        return start("", "--managers", "" + managers, "--workers", "" + workers);
+    }
+
     private static TestCluster start(String daemons, String... options) {
         StartupCache.make();
         try {
@@ -62,8 +68,8 @@ public final class TestCluster implements AutoCloseable {
             Run up = cluster.script(START, "up", options);
             if (up.exit() != 0) {
                 String logs = cluster.logs();
-                cluster.close();
-                throw new AssertionError(up + logs);
+                cluster.remove();
+                throw up.failure(logs);
             }
             cluster.script(COMMAND, "env").lines().forEach(line -> {
                 String[] pair = line.replaceFirst("^export ", "").split("=", 2);
@@ -86,22 +92,37 @@ public final class TestCluster implements AutoCloseable {
         return here;
     }
 
+    /** The log of each host's daemon, by host. */
+    public Map<Integer, DaemonLog> daemonLogs() {
+        Map<Integer, DaemonLog> logs = new TreeMap<>();
+        for (int host = 1; Files.exists(dir.resolve("node-" + host)); host++) {
+            logs.put(host, DaemonLog.read(dir.resolve("node-" + host).resolve("log")));
+        }
+        return logs;
+    }
+
     /** The last lines of each daemon's log. */
     public String logs() {
         StringBuilder all = new StringBuilder();
-        for (int i = 1; Files.exists(dir.resolve("node-" + i)); i++) {
-            Path log = dir.resolve("node-" + i).resolve("log");
-            try {
-                List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of("(no log)");
-                all.append("\n--- node-").append(i).append("\n");
-                lines.stream()
-                        .skip(Math.max(0, lines.size() - 60))
-                        .forEach(l -> all.append(l).append('\n'));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        daemonLogs().forEach((host, log) -> {
+            all.append("\n--- node-").append(host).append('\n');
+            log.after(Math.max(0, log.lines().size() - 60))
+                    .lines()
+                    .forEach(line -> all.append(line).append('\n'));
+        });
         return all.toString();
+    }
+
+    /** Throws if a daemon has logged a stack trace or an uncaught exception. */
+    public void requireCleanLogs() {
+        List<String> traces = new ArrayList<>();
+        daemonLogs()
+                .forEach((host, log) -> log.stackTraces().stream()
+                        .limit(5)
+                        .forEach(trace -> traces.add("node-" + host + ": " + trace)));
+        if (!traces.isEmpty()) {
+            throw new AssertionError("a stack trace in the log of " + String.join("\n", traces));
+        }
     }
 
     public Path dir() {
@@ -216,8 +237,18 @@ public final class TestCluster implements AutoCloseable {
         return Background.start(words(OUTSIDE, "sh", "-c", line));
     }
 
+    /** Removes the cluster, and throws if a daemon has logged a stack trace. */
     @Override
     public void close() {
+        try {
+            requireCleanLogs();
+        } finally {
+            remove();
+        }
+    }
+
+    /** Removes the cluster, whatever its logs say: for a test that has failed already. */
+    public void remove() {
         if (System.getenv("MUSTER_KEEP_CLUSTER") == null) {
             Run down = script(COMMAND, "down");
             if (down.exit() != 0) {

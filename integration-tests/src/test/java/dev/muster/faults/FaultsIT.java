@@ -41,7 +41,7 @@ class FaultsIT {
 
     private static FaultRound.Outcome round(
             int number, TestCluster cluster, ClusterHosts hosts, ManagerSockets managers) throws InterruptedException {
-        long seed = System.nanoTime() & 0xffffff;
+        long seed = Long.getLong("muster.seed", 1) + number;
         List<String> journal = Collections.synchronizedList(new ArrayList<>());
         long start = System.nanoTime();
         var round = new FaultRound(

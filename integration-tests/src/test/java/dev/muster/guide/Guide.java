@@ -62,7 +62,7 @@ final class Guide implements AutoCloseable {
             return new Guide(cluster);
         } catch (AssertionError e) {
             String logs = cluster.logs();
-            cluster.close();
+            cluster.remove();
             throw new AssertionError(e.getMessage() + logs, e);
         }
     }

@@ -222,7 +222,7 @@ final class Traffic implements AutoCloseable {
     static void until(String what, BooleanSupplier condition) {
         long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(end - System.nanoTime()).as(what).isPositive();
+            assertThat(end - System.nanoTime()).as("time limit: %s", what).isPositive();
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
     }

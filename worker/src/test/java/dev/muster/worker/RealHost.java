@@ -123,7 +123,7 @@ final class RealHost implements AutoCloseable {
     static void await(String what, BooleanSupplier condition) {
         long end = System.nanoTime() + DEADLINE_NANOS;
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("did not come in time: %s", what).isLessThan(end);
+            assertThat(System.nanoTime()).as("time limit: %s", what).isLessThan(end);
             LockSupport.parkNanos(5_000_000);
         }
     }

@@ -34,7 +34,7 @@ class WorkerCrashRealTest {
     private static final int CRASHES = 3;
 
     private final FakeManager.Cluster cluster = new FakeManager.Cluster();
-    private final long seed = new Random().nextLong();
+    private final long seed = Long.getLong("muster.seed", 1);
     private final Random random = new Random(seed);
     private RealHost host;
     private DemoStack demo;

@@ -240,7 +240,7 @@ final class TestNodes implements AutoCloseable {
         var deadline = System.nanoTime() + LONG.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("not in time: " + what);
+                throw new AssertionError("time limit: " + what);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }

@@ -76,7 +76,7 @@ final class Inbox<Q, T> implements ClientResponseObserver<Q, T> {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(what + " did not come within " + PATIENCE);
+                throw new AssertionError("time limit: " + what);
             }
             LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
         }

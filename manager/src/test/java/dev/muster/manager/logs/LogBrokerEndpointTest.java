@@ -232,7 +232,7 @@ class LogBrokerEndpointTest {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(what + " did not come within " + PATIENCE);
+                throw new AssertionError("time limit: " + what);
             }
             LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
         }

@@ -233,7 +233,7 @@ final class TestManagers implements AutoCloseable {
         long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                Assertions.fail("not within 30 s: " + what);
+                Assertions.fail("time limit: " + what);
             }
             LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
         }

@@ -227,7 +227,7 @@ public final class TaskLab implements AutoCloseable {
         long end = System.nanoTime() + DEADLINE_NANOS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                fail("did not come: " + what);
+                fail("time limit: " + what);
             }
             LockSupport.parkNanos(2_000_000);
         }

@@ -126,7 +126,7 @@ class RoleKeeperTest {
     private static void await(String what, BooleanSupplier condition) {
         long deadline = System.nanoTime() + SOON.toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadline);
+            assertThat(System.nanoTime()).as("time limit: %s", what).isLessThan(deadline);
             LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
         }
     }
