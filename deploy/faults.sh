@@ -32,8 +32,6 @@ usage() {
     exit 2
 }
 
-number() { case $2 in '' | *[!0-9]*) die "$1 needs a number, not '$2'" ;; esac }
-
 keep_logs() {
     local kept node
     kept=$(mktemp -d /tmp/muster-faults-logs.XXXX)

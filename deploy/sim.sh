@@ -21,8 +21,6 @@ usage() {
     exit 2
 }
 
-number() { case $2 in '' | *[!0-9]*) die "$1 needs a number, not '$2'" ;; esac }
-
 seeds='' from=1 build=yes
 while [ $# -gt 0 ]; do
     case $1 in

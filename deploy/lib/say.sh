@@ -24,3 +24,6 @@ wait_until() {
         sleep 0.1
     done
 }
+
+# number OPTION VALUE: ends the script unless VALUE is a number.
+number() { case $2 in '' | *[!0-9]*) die "$1 needs a number, not '$2'" ;; esac }

@@ -1,0 +1,354 @@
+package dev.muster.life;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.cluster.Run;
+import dev.muster.life.Census.Container;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/**
+ * Draws events, and applies each to the cluster and to the model. The kinds come in shuffled rounds, so a round has
+ * each of them once. Choices depend on the seed alone, except for which host leads. Not thread-safe.
+ */
+final class Events {
+    /** One event in so many does not settle before the next begins. */
+    private static final int OVERLAP_ONE_IN = 3;
+
+    enum Kind {
+        TASK_EXITS,
+        TASK_IS_KILLED,
+        TASK_IS_UNHEALTHY,
+        UPDATE,
+        UPDATE_THAT_CANNOT_WORK,
+        ROLLBACK,
+        NEW_SECRET,
+        SCALE,
+        CREATE_AGAIN,
+        REDEPLOY,
+        DRAIN,
+        DAEMON_RESTARTS,
+        DAEMON_IS_KILLED,
+        LEADER_CHANGES,
+        POWER_CUT
+    }
+
+    private final Life life;
+    private final Model model;
+    private final SplittableRandom seeds;
+    private final List<Kind> round = new ArrayList<>();
+
+    /** The services whose containers the events since the last settled state may have replaced. */
+    private final Set<Service> touched = EnumSet.noneOf(Service.class);
+
+    private List<Container> settledContainers = List.of();
+    private RandomGenerator random;
+    private int lastVersion;
+    private boolean settled;
+
+    /** Whether the commands of this event wait for their tasks, so that their exit codes are promises. */
+    private boolean waits;
+
+    Events(Life life, SplittableRandom seeds) {
+        this.life = life;
+        this.model = life.model;
+        this.seeds = seeds;
+        this.random = seeds.split();
+    }
+
+    void createAll() {
+        life.note("the start: create everything");
+        Service.OF_COMMANDS.forEach(this::create);
+        deployStack();
+        runAlone();
+        settle();
+    }
+
+    void next(int number) {
+        random = seeds.split();
+        if (round.isEmpty()) {
+            round.addAll(List.of(Kind.values()));
+            Collections.shuffle(round, new Random(seeds.nextLong()));
+        }
+        Kind kind = round.removeLast();
+        boolean overlaps = random.nextInt(OVERLAP_ONE_IN) == 0;
+        life.note(number + ". " + kind + (overlaps ? ", and the next event follows at once" : ""));
+        // A host stays away for two events on average.
+        if (random.nextBoolean() && !model.allHostsActive()) {
+            bringHostsBack();
+        }
+        waits = settled && !overlaps;
+        apply(kind);
+        settled = false;
+        if (!overlaps) {
+            settle();
+        }
+    }
+
+    void restoreHosts() {
+        bringHostsBack();
+        settle();
+    }
+
+    private void apply(Kind kind) {
+        switch (kind) {
+            case TASK_EXITS -> signal(pick(List.of(Service.values())), pick(List.of("TERM", "USR1")));
+            case TASK_IS_KILLED -> signal(pick(List.of(Service.values())), "KILL");
+            case TASK_IS_UNHEALTHY -> makeUnhealthy();
+            case UPDATE -> update(changeable());
+            case UPDATE_THAT_CANNOT_WORK -> updateInVain(changeable());
+            case ROLLBACK -> updateAndRollBack(changeable());
+            case NEW_SECRET -> replaceSecret();
+            case SCALE -> scale(pick(List.of(Service.WEB, Service.ECHO, Service.DB)));
+            case CREATE_AGAIN -> createAgain(pick(List.of(Service.values())));
+            case REDEPLOY -> redeploy();
+            case DRAIN -> drain();
+            case DAEMON_RESTARTS -> restartDaemon("stop", pick(model.poweredHosts()));
+            case DAEMON_IS_KILLED -> restartDaemon("kill", pick(model.poweredHosts()));
+            case LEADER_CHANGES ->
+                restartDaemon(pick(List.of("stop", "kill")), life.reported().leader());
+            case POWER_CUT -> cutPower();
+        }
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** Also checks that the events have left the containers of other services alone. */
+    private void settle() {
+        var containers = life.settle();
+        var untouched = settledContainers.stream()
+                .filter(container -> !touched.contains(container.service()))
+                .toList();
+        assertThat(untouched).as("containers that no event has touched").isSubsetOf(containers);
+        settledContainers = containers;
+        touched.clear();
+        settled = true;
+    }
+
+    private void touchAll() {
+        touched.addAll(List.of(Service.values()));
+    }
+
+    // Tasks
+
+    private void signal(Service service, String signal) {
+        touched.add(service);
+        var running = life.census().of(service);
+        if (!running.isEmpty()) {
+            var container = pick(running);
+            life.note("    SIG" + signal + " to " + container);
+            // USR1 ends the probe with an error, but not nginx. An earlier event may have ended the process already.
+            String sent = service == Service.PLAIN && signal.equals("USR1") ? "TERM" : signal;
+            Run.command(Duration.ofSeconds(30), List.of("kill", "-" + sent, "" + container.pid()));
+            awaitEnd(container);
+        }
+    }
+
+    private void makeUnhealthy() {
+        touched.add(Service.WEB);
+        var running = life.census().of(Service.WEB);
+        if (!running.isEmpty()) {
+            var container = pick(running);
+            life.note("    the health check of " + container + " fails");
+            Run.command(Duration.ofSeconds(30), List.of("touch", "" + container.file("/tmp/unhealthy")));
+            awaitEnd(container);
+        }
+    }
+
+    /** A process that is still starting may miss a signal, so only a settled one must end. */
+    private void awaitEnd(Container container) {
+        if (settled) {
+            life.await(() -> assertThat(life.census().containers()).doesNotContain(container));
+        }
+    }
+
+    // Services
+
+    /** A service of which all tasks can run. */
+    private Service changeable() {
+        return pick(Service.OF_COMMANDS.stream().filter(this::canRun).toList());
+    }
+
+    private boolean canRun(Service service) {
+        return model.allHostsActive() || !(service.hasVolume() || service == Service.SHOP_APP);
+    }
+
+    /** Runs {@code muster VERB ARGUMENTS}. If it waits, the tasks must run at the moment when it returns. */
+    private void change(String verb, String arguments, List<Service> services) {
+        boolean waiting = waits && services.stream().allMatch(this::canRun);
+        touched.addAll(services);
+        life.type("muster " + verb + " --detach=" + !waiting + " " + arguments).ok();
+        if (!waiting) {
+            model.updating.addAll(services);
+            return;
+        }
+        var census = life.census();
+        for (Service service : services) {
+            assertThat(census.of(service))
+                    .as("%s, when '%s' has returned 0", service, verb)
+                    .filteredOn(container -> service == Service.PLAIN || container.version() == model.version(service))
+                    .hasSizeGreaterThanOrEqualTo(model.desired(service));
+        }
+    }
+
+    private void create(Service service) {
+        String replicas = model.replicas.containsKey(service) ? "--replicas " + model.desired(service) + " " : "";
+        change("service create -q", replicas + service.arguments(model.version(service)), List.of(service));
+    }
+
+    /** Two tasks at once would share a volume or a host's port, so those services stop first. */
+    private String order(Service service) {
+        boolean startFirst = random.nextBoolean() && service != Service.DB && service != Service.EDGE;
+        return "--update-order " + (startFirst ? "start-first " : "stop-first ");
+    }
+
+    private void update(Service service) {
+        model.versions.put(service, ++lastVersion);
+        change(
+                "service update -q",
+                order(service) + "--env-add VERSION=" + lastVersion + " " + service,
+                List.of(service));
+    }
+
+    private void updateAndRollBack(Service service) {
+        int before = model.version(service);
+        update(service);
+        model.versions.put(service, before);
+        change("service rollback -q", "" + service, List.of(service));
+    }
+
+    /** The old tasks run on, nothing says that the update has worked, and a rollback ends it. */
+    private void updateInVain(Service service) {
+        if (!settled) {
+            settle();
+        }
+        var mistakes = new ArrayList<>(List.of("--no-resolve-image --image myapi:missing", "--user missing"));
+        // A global service rightly leaves the nodes that do not meet its constraint.
+        if (service != Service.EDGE) {
+            mistakes.add("--constraint-add node.labels.missing==yes");
+        }
+        var update =
+                life.type("timeout 12 muster service update -q " + order(service) + pick(mistakes) + " " + service);
+        assertThat(update.exit()).as("%s", update).isNotZero();
+        model.failedUpdates.add(service);
+        settle();
+        model.failedUpdates.clear();
+        change("service rollback -q", "" + service, List.of(service));
+    }
+
+    private void replaceSecret() {
+        model.secret = "secret-" + ++lastVersion;
+        life.type("printf " + model.secret + " >/run/token").ok();
+        change("secret update -q", "token /run/token", List.of(Service.WEB, Service.DB));
+    }
+
+    private void scale(Service service) {
+        int replicas = 1 + (model.desired(service) + random.nextInt(2)) % 3;
+        if (random.nextInt(3) == 0) {
+            model.replicas.put(service, 0);
+            change("service scale", service + "=0", List.of(service));
+        }
+        model.replicas.put(service, replicas);
+        change("service scale", service + "=" + replicas, List.of(service));
+    }
+
+    private void createAgain(Service service) {
+        if (service == Service.ALONE) {
+            if (model.off != Model.WORKER) {
+                life.type(Model.WORKER, "muster rm -f alone").ok();
+                runAlone();
+            }
+        } else if (Service.OF_STACK.contains(service)) {
+            // A new app would rightly wait for a cache that cannot start.
+            if (!model.allHostsActive()) {
+                restoreHosts();
+            }
+            life.type("muster stack rm shop").ok();
+            deployStack();
+        } else {
+            life.type("muster service rm " + service).ok();
+            create(service);
+        }
+    }
+
+    private void runAlone() {
+        touched.add(Service.ALONE);
+        life.type(Model.WORKER, "muster run -d " + Service.ALONE.arguments(0)).ok();
+    }
+
+    private void redeploy() {
+        lastVersion++;
+        Service.OF_STACK.forEach(service -> model.versions.put(service, lastVersion));
+        deployStack();
+    }
+
+    private void deployStack() {
+        change(
+                "stack deploy -q",
+                "-c - shop <<'END'\n" + Service.stackFile(model.version(Service.SHOP_APP)) + "END",
+                Service.OF_STACK);
+    }
+
+    // Hosts
+
+    private void drain() {
+        if (!model.allHostsActive() || touched.containsAll(Service.OF_STACK)) {
+            restoreHosts();
+        }
+        touchAll();
+        model.drained = pick(Model.HOSTS);
+        life.type("muster node update --availability drain node-" + model.drained)
+                .ok();
+    }
+
+    private void cutPower() {
+        if (!model.allHostsActive() || touched.containsAll(Service.OF_STACK)) {
+            restoreHosts();
+        }
+        touchAll();
+        model.off = pick(Model.HOSTS);
+        life.host("poweroff", model.off);
+        awaitLeader();
+    }
+
+    private void bringHostsBack() {
+        if (model.off != Model.NO_HOST) {
+            life.host("start", model.off);
+            model.off = Model.NO_HOST;
+            awaitLeader();
+        }
+        if (model.drained != Model.NO_HOST) {
+            life.type("muster node update --availability active node-" + model.drained)
+                    .ok();
+            model.drained = Model.NO_HOST;
+        }
+        // Updates that waited for the host go on.
+        touched.addAll(List.of(Service.DB, Service.SHOP_CACHE, Service.SHOP_APP));
+        model.updating.addAll(List.of(Service.DB, Service.SHOP_CACHE, Service.SHOP_APP));
+        settled = false;
+    }
+
+    /** A daemon that stops in order keeps its tasks. One that is killed may come back after its node counts as down. */
+    private void restartDaemon(String how, int host) {
+        if (how.equals("kill")) {
+            touchAll();
+        }
+        life.host(how, host);
+        life.host("start", host);
+        awaitLeader();
+    }
+
+    /** Commands need a leader, and the worker needs its session to put a container into a network. */
+    private void awaitLeader() {
+        life.await(() -> assertThat(life.reported().leader()).isIn(model.poweredHosts()));
+    }
+}

@@ -1,0 +1,188 @@
+package dev.muster.life;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.cluster.Eventually;
+import dev.muster.cluster.HostContents;
+import dev.muster.cluster.Run;
+import dev.muster.cluster.TestCluster;
+import dev.muster.life.Census.Container;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Runs one life on a new cluster of three managers and a worker, and checks the promises. Not thread-safe. */
+final class Life {
+    /** A lost host takes longest: an election, twice its heartbeat limit, a restart delay and a health check. */
+    private static final Duration SETTLE = Duration.ofMinutes(3);
+
+    private static final Duration REPORT_EVERY = Duration.ofSeconds(30);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
+
+    /** Between two settled states, a warning that occurs more often than this is repeated without end. */
+    private static final int MAX_SAME_WARNINGS = 10;
+
+    private static final String SET_UP = """
+        set -e
+        muster network create --attachable front
+        muster network create --opt encrypted --ipv6 back
+        muster config create probe $PROBE
+        printf $SECRET | muster secret create token -
+        """;
+
+    final TestCluster cluster;
+    final Model model = new Model();
+    private final LongSupplier nanos;
+    private final Consumer<String> progress;
+    private final List<String> journal = new ArrayList<>();
+    private final Map<Integer, Integer> checkedLogLines = new HashMap<>();
+    private final Probe outside;
+
+    Life(TestCluster cluster, LongSupplier nanos, Consumer<String> progress) {
+        this.cluster = cluster;
+        this.nanos = nanos;
+        this.progress = progress;
+        this.outside = new Probe("outside", cluster.dir().resolve("outside/probe.sock"));
+    }
+
+    /** Throws at the first broken promise, with the seed and the events so far. */
+    void run(long seed, int count) {
+        try (var _ = cluster.outsideInBackground("exec python3 " + Probe.PROGRAM + " " + outside.socket())) {
+            var empty = Model.HOSTS.stream()
+                    .map(host -> HostContents.of(cluster, host))
+                    .toList();
+            cluster.type(1, SET_UP.replace("$PROBE", "" + Probe.PROGRAM).replace("$SECRET", model.secret))
+                    .ok();
+            var events = new Events(this, new SplittableRandom(seed));
+            events.createAll();
+            for (int number = 1; number <= count; number++) {
+                events.next(number);
+            }
+            events.restoreHosts();
+            removeAll(empty);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(
+                    "seed " + seed + ": " + e.getMessage() + "\nthe events:\n" + String.join("\n", journal), e);
+        }
+    }
+
+    void note(String line) {
+        journal.add(line);
+        progress.accept(line);
+    }
+
+    /** Types a command on a manager. */
+    Run type(String line) {
+        return type(model.manager(), line);
+    }
+
+    Run type(int host, String line) {
+        note("    node-" + host + "# " + line.lines().findFirst().orElseThrow());
+        return cluster.type(host, line);
+    }
+
+    void host(String verb, int host) {
+        note("    cluster.sh " + verb + " " + host);
+        cluster.host(verb, host);
+    }
+
+    Census census() {
+        return Census.take(cluster);
+    }
+
+    Reported reported() {
+        return Reported.by(cluster, model.manager());
+    }
+
+    /** Waits until all promises hold at once, and returns the containers of that moment. */
+    List<Container> settle() {
+        var containers = new ArrayList<Container>();
+        await(() -> containers.addAll(check().containers()));
+        model.updating.clear();
+        checkLogs();
+        return containers;
+    }
+
+    /** Unlike {@link Eventually}, counts the time of the checks, and reports a wrong result: no run repeats it. */
+    void await(Runnable assertions) {
+        long start = nanos.getAsLong();
+        Duration report = REPORT_EVERY;
+        while (true) {
+            try {
+                assertions.run();
+                return;
+            } catch (AssertionError broken) {
+                var waited = Duration.ofNanos(nanos.getAsLong() - start);
+                if (waited.compareTo(report) > 0) {
+                    progress.accept("    not yet: "
+                            + String.valueOf(broken.getMessage()).replaceAll("\\s+", " "));
+                    report = report.plus(REPORT_EVERY);
+                }
+                if (waited.compareTo(SETTLE) > 0) {
+                    throw new AssertionError(
+                            "still wrong after " + SETTLE.toSeconds() + " s: " + broken.getMessage(), broken);
+                }
+            }
+            LockSupport.parkNanos(BETWEEN_CHECKS.toNanos());
+        }
+    }
+
+    /** The cheap checks come first. */
+    private Census check() {
+        var reported = reported();
+        resumePausedUpdates(reported);
+        var census = census();
+        var tasks = new TaskPromises(model, census, reported, cluster.dir());
+        var statements = new Statements(cluster, model, census);
+        tasks.check();
+        statements.checkTasks(reported, tasks);
+        new NetworkPromises(cluster, model, census).check(outside);
+        statements.checkLists();
+        statements.checkHeadline();
+        assertThat(census()).as("the containers after the checks").isEqualTo(census);
+        return census;
+    }
+
+    /** An update rightly pauses when a later event ends one of its new tasks. An operator then resumes it. */
+    private void resumePausedUpdates(Reported reported) {
+        for (Service service : model.updating) {
+            if (reported.updateState(service).endsWith("paused")) {
+                type("muster service update -d " + service).ok();
+            }
+        }
+    }
+
+    private void checkLogs() {
+        cluster.requireCleanLogs();
+        cluster.daemonLogs().forEach((host, log) -> {
+            var fresh = log.after(checkedLogLines.getOrDefault(host, 0));
+            assertThat(fresh.warningsMoreOftenThan(MAX_SAME_WARNINGS))
+                    .as("repeated warnings of node-%d", host)
+                    .isEmpty();
+            checkedLogLines.put(host, log.lines().size());
+        });
+    }
+
+    private void removeAll(List<HostContents> empty) {
+        note("the end: remove everything");
+        type(Model.WORKER, "muster rm -f alone").ok();
+        type("muster stack rm shop && muster service rm $(muster service ls -q)")
+                .ok();
+        await(() -> assertThat(census().containers()).isEmpty());
+        for (String object : List.of("network rm front", "network rm back", "secret rm token", "config rm probe")) {
+            await(() -> type("muster " + object).ok());
+        }
+        for (int host : Model.HOSTS) {
+            await(() -> assertThat(HostContents.of(cluster, host).changesSince(empty.get(host - 1)))
+                    .as("left on node-%d", host)
+                    .isEmpty());
+        }
+        checkLogs();
+    }
+}

@@ -1,0 +1,31 @@
+package dev.muster.life;
+
+import dev.muster.cluster.TestCluster;
+import java.util.Locale;
+
+/** Entry point of {@code deploy/life.sh}: {@code LifeMain SEED EVENTS}. Exits with 1 if a promise is broken. */
+public final class LifeMain {
+    private LifeMain() {}
+
+    public static void main(String[] args) {
+        long seed = Long.parseLong(args[0]);
+        int events = Integer.parseInt(args[1]);
+        long start = System.nanoTime();
+        var cluster = TestCluster.swarm(Model.MANAGERS, 1);
+        Runtime.getRuntime().addShutdownHook(new Thread(cluster::remove));
+        System.err.println("the cluster is in " + cluster.dir());
+        try {
+            new Life(
+                            cluster,
+                            System::nanoTime,
+                            line -> System.err.printf(
+                                    Locale.ROOT, "[%4.0f s] %s%n", (System.nanoTime() - start) / 1e9, line))
+                    .run(seed, events);
+        } catch (AssertionError broken) {
+            System.out.println(cluster.logs());
+            System.out.println("WRONG: " + broken.getMessage());
+            System.exit(1);
+        }
+        System.out.println("right: seed " + seed + ", " + events + " events");
+    }
+}

@@ -1,0 +1,70 @@
+package dev.muster.life;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.cluster.TestCluster;
+import dev.muster.cluster.UnixHttp;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** What a manager says of the cluster over Docker's API. */
+record Reported(JsonNode services, JsonNode tasks, JsonNode nodes) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static Reported by(TestCluster cluster, int manager) {
+        var api = new UnixHttp(Path.of(cluster.variable("MUSTER_NODE_" + manager + "_DOCKER_SOCKET")));
+        return new Reported(get(api, "/services"), get(api, "/tasks"), get(api, "/nodes"));
+    }
+
+    private static JsonNode get(UnixHttp api, String path) {
+        try {
+            return JSON.readTree(api.call("GET", path, "application/json", new byte[0]));
+        } catch (IOException e) {
+            throw new AssertionError(e.getMessage(), e);
+        }
+    }
+
+    private JsonNode service(Service service) {
+        return services.valueStream()
+                .filter(found -> found.at("/Spec/Name").asText().equals(service.toString()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("there is no service " + service));
+    }
+
+    /** Empty if the service was never updated. */
+    String updateState(Service service) {
+        return service(service).at("/UpdateStatus/State").asText();
+    }
+
+    List<JsonNode> tasks(Service service) {
+        var id = service(service).path("ID");
+        return tasks.valueStream()
+                .filter(task -> task.path("ServiceID").equals(id))
+                .toList();
+    }
+
+    /** The slots that the service should fill. */
+    List<Integer> slots(Service service) {
+        return tasks(service).stream()
+                .filter(task -> List.of("ready", "running")
+                        .contains(task.path("DesiredState").asText()))
+                .map(task -> task.path("Slot").asInt())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    static String container(JsonNode task) {
+        return task.at("/Status/ContainerStatus/ContainerID").asText();
+    }
+
+    int leader() {
+        return nodes.valueStream()
+                .filter(node -> node.at("/ManagerStatus/Leader").asBoolean())
+                .map(node -> Integer.valueOf(
+                        node.at("/Description/Hostname").asText().replace("node-", "")))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no leader"));
+    }
+}

@@ -1,0 +1,12 @@
+/**
+ * A cluster's life: ordinary events, drawn from a seed, on real hosts. {@code Life} runs it. {@code Service} lists the
+ * workload, {@code Events} changes the cluster and the {@code Model} alike, and {@code Census} finds what really runs,
+ * without asking Muster. After an event, {@code TaskPromises}, {@code NetworkPromises} and {@code Statements} compare
+ * the three.
+ *
+ * <p>A new feature adds a service that uses it, its events, and its promise.
+ */
+@NullMarked
+package dev.muster.life;
+
+import org.jspecify.annotations.NullMarked;
