@@ -78,4 +78,12 @@ class LauncherTest {
         assertThat(withoutLocale("LC_ALL=POSIX muster -H ssh://node-1 node ls").err())
                 .endsWith("ssh://node-1: LC_ALL=POSIX\n");
     }
+
+    @Test
+    void aCredentialHelperGetsTheCallersLocaleAndIsHeard() throws IOException, InterruptedException {
+        program("bin/docker-credential-x", "#!/bin/sh\necho \"log in again, ${LC_ALL-no locale}\" >&2\nexit 1\n");
+        program(".docker/config.json", "{\"credsStore\":\"x\",\"auths\":{\"r.test\":{}}}");
+
+        assertThat(withoutLocale("muster logout r.test").err()).startsWith("log in again, no locale\n");
+    }
 }

@@ -78,7 +78,7 @@ final class CredentialProgram {
         String program = PREFIX + name;
         try {
             ProcessBuilder builder =
-                    new ProcessBuilder(find(program), verb).redirectError(ProcessBuilder.Redirect.DISCARD);
+                    new ProcessBuilder(find(program), verb).redirectError(ProcessBuilder.Redirect.INHERIT);
             // Inherited values keep their bytes, even if they are not text.
             builder.environment().keySet().retainAll(console.environment().keySet());
             console.environment().forEach((variable, value) -> {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The registry credentials in docker's config.json: {@code auths}, and the helper programs that {@code credHelpers} and
+ * The registry credentials in DOCKER_AUTH_CONFIG, or else in docker's config.json: {@code auths}, and the helper programs that {@code credHelpers} and
  * {@code credsStore} name. They are never printed or stored.
  */
 public final class RegistryCredentials {
@@ -23,23 +23,47 @@ public final class RegistryCredentials {
     static final String DOCKER_HUB_KEY = "https://index.docker.io/v1/";
     private static final String TOKEN_USER = "<token>";
 
+    static final String VARIABLE = "DOCKER_AUTH_CONFIG";
+
+    private final Map<?, ?> ofVariable;
     private final ClientSettings config;
     private final CredentialProgram helper;
 
-    private RegistryCredentials(ClientSettings config, CredentialProgram helper) {
+    private RegistryCredentials(Map<?, ?> ofVariable, ClientSettings config, CredentialProgram helper) {
+        this.ofVariable = ofVariable;
         this.config = config;
         this.helper = helper;
     }
 
     /** Without a file there are no credentials. */
     public static RegistryCredentials load(Console console) {
-        return new RegistryCredentials(ClientSettings.load(console), new CredentialProgram(console));
+        return new RegistryCredentials(
+                ofVariable(console), ClientSettings.load(console), new CredentialProgram(console));
+    }
+
+    /** As with docker's client, a malformed value is only a warning: GitLab also puts other settings there. */
+    private static Map<?, ?> ofVariable(Console console) {
+        if (console.variable(VARIABLE).isBlank()) {
+            return Map.of();
+        }
+        try {
+            if (Json.parse(console.variable(VARIABLE)) instanceof Map<?, ?> all
+                    && all.get("auths") instanceof Map<?, ?> auths) {
+                auths.keySet().forEach(registry -> ofAuths(auths, text(registry)));
+                return auths;
+            }
+        } catch (IllegalArgumentException | CommandFailure _) {
+            // The reason could quote a password.
+        }
+        console.warn("WARNING: " + VARIABLE + " is ignored: it must be JSON such as"
+                + " {\"auths\": {\"REGISTRY\": {\"auth\": \"USER:PASSWORD in base64\"}}}");
+        return Map.of();
     }
 
     /** The value of X-Registry-Auth for a registry; empty if there are no credentials for it. */
     public String header(String registry) {
         String key = registry.equals(ImageReference.DOCKER_HUB) ? DOCKER_HUB_KEY : registry;
-        Map<String, Object> auth = find(key).orElse(Map.of());
+        Map<String, Object> auth = ofAuths(ofVariable, key).or(() -> find(key)).orElse(Map.of());
         if (auth.isEmpty()) {
             return "";
         }
@@ -55,7 +79,10 @@ public final class RegistryCredentials {
         if (!program.isEmpty()) {
             return helper.get(program, registry).map(found -> ofHelper(found, registry));
         }
-        Map<?, ?> auths = config.section("auths");
+        return ofAuths(config.section("auths"), registry);
+    }
+
+    private static Optional<Map<String, Object>> ofAuths(Map<?, ?> auths, String registry) {
         if (auths.get(registry) instanceof Map<?, ?> auth) {
             return ofFile(auth, registry);
         }

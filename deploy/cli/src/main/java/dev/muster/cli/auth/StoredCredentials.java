@@ -46,6 +46,10 @@ final class StoredCredentials {
 
     /** Stores credentials. Returns the file that now holds the readable password; empty if a helper keeps it. */
     Optional<Path> store(String key, String user, String password) {
+        if (!console.variable(RegistryCredentials.VARIABLE).isBlank()) {
+            console.warn(
+                    "WARNING: credentials in " + RegistryCredentials.VARIABLE + " take precedence over this login");
+        }
         String program = program(key);
         Map<String, Object> entry = new LinkedHashMap<>();
         if (program.isEmpty()) {

@@ -25,10 +25,19 @@ class RegistryCredentialsTest {
     private Path directory;
 
     private RegistryCredentials load(String config) throws IOException {
+        return load(config, "");
+    }
+
+    private RegistryCredentials load(String config, String variable) throws IOException {
         Files.writeString(directory.resolve("config.json"), config);
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Map<String, String> environment =
-                Map.of("DOCKER_CONFIG", directory.toString(), "PATH", directory + ":" + System.getenv("PATH"));
+        Map<String, String> environment = Map.of(
+                "DOCKER_CONFIG",
+                directory.toString(),
+                "PATH",
+                directory + ":" + System.getenv("PATH"),
+                "DOCKER_AUTH_CONFIG",
+                variable);
         return RegistryCredentials.load(new Console(
                 nowhere,
                 nowhere,
@@ -132,5 +141,16 @@ class RegistryCredentialsTest {
     void withoutAFileThereAreNoCredentials() throws IOException {
         RegistryCredentials credentials = load("{}");
         assertThat(credentials.header("docker.io")).isEmpty();
+    }
+
+    @Test
+    void theVariableComesBeforeFileAndHelpersUnlessItIsMalformed() throws IOException {
+        helper("all", "echo '{\"Username\":\"stored\",\"Secret\":\"s\"}'");
+        String config = "{\"credsStore\":\"all\"}";
+        RegistryCredentials credentials =
+                load(config, "{\"auths\":{\"r.com\":{\"auth\":\"" + base64("job:x") + "\"}}}");
+        assertThat(decoded(credentials.header("r.com"))).contains("\"username\":\"job\"");
+        assertThat(decoded(credentials.header("q.com"))).contains("\"username\":\"stored\"");
+        assertThat(decoded(load(config, "{").header("r.com"))).contains("\"username\":\"stored\"");
     }
 }
