@@ -1,7 +1,8 @@
 package dev.muster.manager.raft;
 
 import java.io.IOException;
-import java.net.ServerSocket;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.ServerSocketChannel;
 import org.apache.ratis.util.ExitUtils;
 
 /** Why this manager's member of the group does not start. */
@@ -15,8 +16,8 @@ final class StartFailure {
      * @throws RaftException temporary, if the port is in use or the address is not this host's
      */
     static void requireListening(RaftConfig config) {
-        try (var probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
+        try (var probe = ServerSocketChannel.open(StandardProtocolFamily.INET)) {
+            probe.socket().setReuseAddress(true);
             probe.bind(config.listen());
         } catch (IOException e) {
             throw cannotListen(config, e);

@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.dial.HostAuthorities;
 import dev.muster.worker.image.RegistryEndpoint.ClientKey;
 import dev.muster.worker.image.RegistryEndpoint.TlsSettings;
 import java.io.IOException;
@@ -21,9 +22,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -54,27 +53,11 @@ final class RegistryTls {
         if (settings.skipVerify()) {
             return new TrustManager[] {new TrustEverything()};
         }
-        KeyStore anchors = emptyStore();
-        for (TrustManager manager : factory(null).getTrustManagers()) {
-            if (manager instanceof X509TrustManager hostAuthorities) {
-                for (X509Certificate each : hostAuthorities.getAcceptedIssuers()) {
-                    anchors.setCertificateEntry("host-" + anchors.size(), each);
-                }
-            }
-        }
+        List<Certificate> configured = new ArrayList<>();
         for (Path file : settings.authorities()) {
-            for (Certificate each : certificates(file)) {
-                anchors.setCertificateEntry("configured-" + anchors.size(), each);
-            }
+            configured.addAll(certificates(file));
         }
-        return factory(anchors).getTrustManagers();
-    }
-
-    private static TrustManagerFactory factory(@org.jspecify.annotations.Nullable KeyStore anchors)
-            throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(anchors);
-        return factory;
+        return HostAuthorities.trust(configured).getTrustManagers();
     }
 
     private static KeyManager @org.jspecify.annotations.Nullable [] keys(List<ClientKey> keys)

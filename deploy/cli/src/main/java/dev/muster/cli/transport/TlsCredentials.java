@@ -1,5 +1,6 @@
 package dev.muster.cli.transport;
 
+import dev.muster.dial.HostAuthorities;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,10 +40,11 @@ final class TlsCredentials {
     }
 
     private static X509ExtendedTrustManager trusted(TlsFiles files) throws GeneralSecurityException, IOException {
+        if (files.authority().isEmpty()) {
+            return (X509ExtendedTrustManager) HostAuthorities.trust(List.of()).getTrustManagers()[0];
+        }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        // Without a store, the JDK takes its own list of well-known authorities.
-        factory.init(
-                files.authority().isPresent() ? authorities(files.authority().get()) : null);
+        factory.init(authorities(files.authority().get()));
         return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 

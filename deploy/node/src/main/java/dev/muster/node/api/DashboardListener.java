@@ -25,6 +25,7 @@ import dev.muster.node.host.HostPort;
 import dev.muster.node.metrics.DashboardMetrics;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.pki.NodeIdentity;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -207,6 +208,7 @@ final class DashboardListener implements AutoCloseable {
     private static List<String> addresses(String name) {
         try {
             return Arrays.stream(InetAddress.getAllByName(name))
+                    .filter(Inet4Address.class::isInstance)
                     .map(InetAddress::getHostAddress)
                     .toList();
         } catch (UnknownHostException e) {

@@ -4,11 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.dial.HttpDialer;
 import dev.muster.http.HttpFailure;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -159,14 +160,10 @@ final class ProviderCalls {
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
-        try (var client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build()) {
+        try (var client = HttpDialer.withHostAuthorities(TIMEOUT, ProxySelector.getDefault())) {
             return client.send(
-                    request.timeout(TIMEOUT)
-                            .header("Accept", "application/json")
-                            .build(),
+                    request.build().uri(),
+                    request.timeout(TIMEOUT).header("Accept", "application/json"),
                     BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_BYTES));
         } catch (IOException e) {
             throw broken(e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());

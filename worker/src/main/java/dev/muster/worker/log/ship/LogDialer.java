@@ -2,6 +2,7 @@ package dev.muster.worker.log.ship;
 
 import dev.muster.api.LogTarget;
 import dev.muster.api.LogTarget.Transport;
+import dev.muster.dial.HostAuthorities;
 import dev.muster.pki.Pem;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
@@ -13,18 +14,21 @@ import io.netty.channel.epoll.EpollDomainDatagramChannel;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -47,14 +51,31 @@ public final class LogDialer implements AutoCloseable {
         this.random = random;
     }
 
-    /** Resolves the host's name, and reads the TLS files, for each connection. */
+    /** Resolves the host's name, and reads the TLS files, for each connection. Tries all addresses. */
     public LogConnection open(LogTarget target, LogOrigin origin) throws IOException, InterruptedException {
         var address = target.address();
-        SocketAddress server = address.port() == 0
-                ? new DomainSocketAddress(address.place())
-                : new InetSocketAddress(InetAddress.getByName(address.place()), address.port());
+        if (address.port() == 0) {
+            return open(new DomainSocketAddress(address.place()), target, origin);
+        }
+        Optional<IOException> first = Optional.empty();
+        for (var each : InetAddress.getAllByName(address.place())) {
+            try {
+                return open(new InetSocketAddress(each, address.port()), target, origin);
+            } catch (IOException e) {
+                first = first.or(() -> Optional.of(e));
+            }
+        }
+        throw first.orElseThrow();
+    }
+
+    private LogConnection open(SocketAddress server, LogTarget target, LogOrigin origin)
+            throws IOException, InterruptedException {
+        var address = target.address();
+        var family = server instanceof InetSocketAddress inet && inet.getAddress() instanceof Inet6Address
+                ? SocketProtocolFamily.INET6
+                : SocketProtocolFamily.INET;
         var answers = new LogConnection.Answers();
-        var connecting = bootstrap(address.transport()).handler(answers).connect(server);
+        var connecting = bootstrap(address.transport(), family).handler(answers).connect(server);
         var connection =
                 new LogConnection(connecting.channel(), answers, target, LineFormat.of(target, origin, split()));
         try {
@@ -75,17 +96,17 @@ public final class LogDialer implements AutoCloseable {
         return random.split();
     }
 
-    private synchronized Bootstrap bootstrap(Transport transport) {
+    private synchronized Bootstrap bootstrap(Transport transport, SocketProtocolFamily family) {
         var group = events.orElseGet(() -> new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory()));
         events = Optional.of(group);
         var bootstrap = new Bootstrap().group(group);
         return switch (transport) {
             case TCP, TLS ->
                 bootstrap
-                        .channel(EpollSocketChannel.class)
+                        .channelFactory(() -> new EpollSocketChannel(family))
                         .option(ChannelOption.SO_KEEPALIVE, true)
                         .option(EpollChannelOption.TCP_NOTSENT_LOWAT, MOST_UNSENT_BYTES);
-            case UDP -> bootstrap.channel(EpollDatagramChannel.class);
+            case UDP -> bootstrap.channelFactory(() -> new EpollDatagramChannel(family));
             case UNIX -> bootstrap.channel(EpollDomainSocketChannel.class);
             case UNIXGRAM -> bootstrap.channel(EpollDomainDatagramChannel.class);
         };
@@ -97,6 +118,8 @@ public final class LogDialer implements AutoCloseable {
             tls.trustManager(InsecureTrustManagerFactory.INSTANCE).endpointIdentificationAlgorithm(null);
         } else if (!files.authority().isEmpty()) {
             tls.trustManager(Pem.readCertificates(read(files.authority())));
+        } else {
+            tls.trustManager(HostAuthorities.trust(List.of()));
         }
         if (!files.key().isEmpty()) {
             tls.keyManager(Pem.readSigningKey(read(files.key())), Pem.readCertificates(read(files.certificate())));

@@ -1,0 +1,9 @@
+/**
+ * Connections to servers outside the cluster: registries, identity providers and log servers.
+ * {@link dev.muster.dial.HostAuthorities} decides which certificates are trusted, and
+ * {@link dev.muster.dial.HttpDialer} finds an address of a server that answers. Depends on the JDK only.
+ */
+@NullMarked
+package dev.muster.dial;
+
+import org.jspecify.annotations.NullMarked;
