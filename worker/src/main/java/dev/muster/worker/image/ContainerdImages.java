@@ -105,7 +105,7 @@ public final class ContainerdImages implements ImageService {
                 return present.get();
             }
         }
-        RegistryRepository registry = registries.open(ref, registryAuth);
+        RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.TASK);
         ImageReference pinned;
         try {
             pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
@@ -187,7 +187,7 @@ public final class ContainerdImages implements ImageService {
      * as long as the name refers to it.
      */
     PulledImage pullByHand(ImageReference ref, String registryAuth, PullProgress progress) throws InterruptedException {
-        RegistryRepository registry = registries.open(ref, registryAuth);
+        RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.PULL);
         ImageReference pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
         String name = ref.digest().isPresent() ? ref.name() + "@" + ref.digest().get() : ref.toString();
         try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {

@@ -38,7 +38,7 @@ public final class DigestResolver {
      * @throws ImageFailure if the registry cannot resolve it
      */
     public ResolvedImage resolve(ImageReference ref, String registryAuth) throws InterruptedException {
-        RegistryRepository registry = registries.open(ref, registryAuth);
+        RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.RESOLVE);
         Document document = registry.manifest(ref.reference());
         String digest = ref.digest().orElse(document.digest());
         List<Platform> platforms = known.get(document.digest());

@@ -35,7 +35,7 @@ record ImageParts(
         Optional<ImageFailure> problem = Optional.empty();
         for (ImageReference ref : repositories(records.all(), digest)) {
             try {
-                var source = new RegistrySource(store, registries.open(ref, registryAuth));
+                var source = new RegistrySource(store, registries.open(ref, registryAuth, RegistryPurpose.PULL));
                 intake.complete(image, source, lease, progress);
                 return;
             } catch (ImageFailure e) {

@@ -26,7 +26,7 @@ final class ImagePush {
     ImagePush(ImageParts parts, ImageReference ref, String registryAuth) {
         this.parts = parts;
         this.ref = ref;
-        this.registry = new RegistryUpload(parts.registries().open(ref, registryAuth));
+        this.registry = new RegistryUpload(parts.registries().open(ref, registryAuth, RegistryPurpose.PUSH));
     }
 
     /** @param progress the upload progress; PRESENT means that the registry already has the layer */

@@ -2,15 +2,17 @@ package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.RegistryNames;
+import dev.muster.dial.HttpDialer;
 import dev.muster.pki.CipherOrder;
 import dev.muster.worker.image.RegistryEndpoint.TlsSettings;
-import java.net.http.HttpClient;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -25,7 +27,8 @@ public final class RegistryClient implements AutoCloseable {
     private final RegistryHosts hosts;
     private final Optional<ProxyVariables> proxies;
     private final RegistryPauses pauses;
-    private final Map<Connecting, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
+    private final LongConsumer waitNanos;
+    private final Map<Connecting, HttpDialer> clients = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The settings that requests must have in common to share an HTTP client. */
     private record Connecting(TlsSettings tls, Duration atMost) {}
@@ -36,10 +39,11 @@ public final class RegistryClient implements AutoCloseable {
      * @param nanos a monotonic clock
      */
     public RegistryClient(RegistryHosts hosts, LongSupplier nanos) {
-        this(hosts, nanos, hosts.settings().environment());
+        this(hosts, nanos, LockSupport::parkNanos, hosts.settings().environment());
     }
 
-    RegistryClient(RegistryHosts hosts, LongSupplier nanos, Map<String, String> environment) {
+    RegistryClient(RegistryHosts hosts, LongSupplier nanos, LongConsumer waitNanos, Map<String, String> environment) {
+        this.waitNanos = waitNanos;
         this.hosts = hosts;
         this.proxies = ProxyVariables.of(environment);
         this.pauses = new RegistryPauses(nanos);
@@ -50,8 +54,8 @@ public final class RegistryClient implements AutoCloseable {
      *
      * @param registryAuth an X-Registry-Auth value, or ""; not used if it names another registry than the image's
      */
-    RegistryRepository open(ImageReference ref, String registryAuth) {
-        return new RegistryRepository(ref, sessions(ref, registryAuth), hosts.directory());
+    RegistryRepository open(ImageReference ref, String registryAuth, RegistryPurpose purpose) {
+        return new RegistryRepository(ref, sessions(ref, registryAuth, purpose), hosts.directory(), purpose, waitNanos);
     }
 
     /**
@@ -64,48 +68,43 @@ public final class RegistryClient implements AutoCloseable {
     public void login(String registry, String registryAuth) throws InterruptedException {
         String host = registry.isEmpty() ? "docker.io" : RegistryNames.normal(registry);
         // Any repository name works, because the repository is not requested.
-        new RegistryLogin(host, sessions(ImageService.reference(host + "/library/login"), registryAuth)).check();
+        new RegistryLogin(
+                        host,
+                        sessions(ImageService.reference(host + "/library/login"), registryAuth, RegistryPurpose.LOGIN))
+                .check();
     }
 
-    private List<RegistrySession> sessions(ImageReference ref, String registryAuth) {
-        RegistryCredentials credentials = RegistryCredentials.decode(registryAuth, ref.registry());
+    private List<RegistrySession> sessions(ImageReference ref, String registryAuth, RegistryPurpose purpose) {
         return hosts.endpoints(ref.registry()).stream()
-                .map(each -> new RegistrySession(http(each), proxies, pauses, each, ref, credentials))
+                .map(each -> new RegistrySession(
+                        new RegistryRequests(http(each), proxies), pauses, each, ref, registryAuth, purpose))
                 .toList();
     }
 
-    private synchronized HttpClient http(RegistryEndpoint endpoint) {
+    private synchronized HttpDialer http(RegistryEndpoint endpoint) {
         Connecting connecting =
                 new Connecting(endpoint.tls(), endpoint.connectLimit().orElse(CONNECT_LIMIT));
-        HttpClient known = clients.get(connecting);
+        HttpDialer known = clients.get(connecting);
         if (known != null) {
             return known;
         }
         // HTTP/1.1 gives each blob its own connection, so a stalled blob does not stall the others.
         var tls = RegistryTls.context(connecting.tls());
-        var offer = tls.getDefaultSSLParameters();
-        offer.setCipherSuites(
-                CipherOrder.fastestFirst(List.of(offer.getCipherSuites())).toArray(String[]::new));
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(connecting.atMost())
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .sslContext(tls)
-                .sslParameters(offer)
-                .executor(Executors.newVirtualThreadPerTaskExecutor());
+        var ciphers =
+                CipherOrder.fastestFirst(List.of(tls.getDefaultSSLParameters().getCipherSuites()));
         // Without the variables, the JVM's own settings count.
-        proxies.ifPresent(builder::proxy);
-        HttpClient client = builder.build();
+        ProxySelector selector = proxies.isPresent() ? proxies.get() : ProxySelector.getDefault();
+        HttpDialer client = new HttpDialer(tls, ciphers, connecting.atMost(), selector);
         clients.put(connecting, client);
         if (clients.size() > CLIENT_LIMIT) {
-            clients.remove(clients.keySet().iterator().next()).shutdownNow();
+            clients.remove(clients.keySet().iterator().next()).close();
         }
         return client;
     }
 
     @Override
     public synchronized void close() {
-        clients.values().forEach(HttpClient::shutdownNow);
+        clients.values().forEach(HttpDialer::close);
         clients.clear();
     }
 

@@ -7,6 +7,7 @@ import dev.muster.api.RegistryNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Predicate;
 
 /** Credentials for a registry. Their string form never shows a secret. */
 sealed interface RegistryCredentials {
@@ -49,6 +50,15 @@ sealed interface RegistryCredentials {
      * @param registry the registry to access, as named by {@link ImageReference}
      */
     static RegistryCredentials decode(String header, String registry) {
+        return decode(header, server -> server.isEmpty() || RegistryNames.same(server, registry));
+    }
+
+    /** The credentials in the header, only if it names this host. */
+    static RegistryCredentials naming(String header, String host) {
+        return decode(header, server -> !server.isEmpty() && RegistryNames.same(server, host));
+    }
+
+    private static RegistryCredentials decode(String header, Predicate<String> servers) {
         if (header.isEmpty()) {
             return new None();
         }
@@ -63,8 +73,7 @@ sealed interface RegistryCredentials {
                     ImageFailure.Kind.UNAUTHORIZED,
                     "the registry credentials that came with the service cannot be read: they must be base64 of JSON");
         }
-        String server = json.path("serveraddress").asText("");
-        if (!server.isEmpty() && !RegistryNames.same(server, registry)) {
+        if (!servers.test(json.path("serveraddress").asText(""))) {
             return new None();
         }
         if (!json.path("registrytoken").asText("").isEmpty()) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.muster.api.Durations;
 import dev.muster.api.LetterCase;
+import dev.muster.dial.HttpDialer;
 import dev.muster.worker.image.RegistryEndpoint.Capability;
 import dev.muster.worker.image.RegistryEndpoint.ClientKey;
 import dev.muster.worker.image.RegistryEndpoint.TlsSettings;
@@ -217,7 +218,7 @@ public final class RegistryHosts {
             throw wrong(file, "'" + address + "' is not an address such as https://mirror.example.com");
         }
         String scheme = LetterCase.lower(uri.getScheme());
-        if ((!scheme.equals("https") && !scheme.equals("http")) || uri.getHost() == null) {
+        if ((!scheme.equals("https") && !scheme.equals("http")) || !HttpDialer.hasHost(uri)) {
             throw wrong(file, "'" + address + "' is not an address such as https://mirror.example.com");
         }
         if (REAL_HOSTS.containsKey(uri.getAuthority())) {

@@ -30,13 +30,15 @@ final class RegistryLogin {
                     response.body().close();
                     return;
                 }
-                String reason = RegistrySession.reason(response);
-                if (response.statusCode() == 401 || response.statusCode() == 403) {
+                throw new RegistryRefusal(response.statusCode(), RegistryRefusal.reason(response));
+            } catch (RegistryRefusal e) {
+                if (e.status() == 401 || e.status() == 403) {
                     throw new ImageFailure(
                             Kind.UNAUTHORIZED,
-                            "login to " + registry + " refused (" + reason + "): wrong name or password");
+                            "login to " + registry + " refused (" + e.getMessage() + ")"
+                                    + (e.status() == 401 ? ": wrong name or password" : ""));
                 }
-                problem = reason;
+                problem = String.valueOf(e.getMessage());
             } catch (IOException e) {
                 problem = String.valueOf(e.getMessage());
             }

@@ -9,14 +9,17 @@ import dev.muster.worker.image.RegistryPauses.Pause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
 
 /**
@@ -33,11 +36,23 @@ final class RegistryRepository {
     /** The size that registries must accept according to the distribution specification. */
     private static final int MANIFEST_LIMIT_BYTES = 4 << 20;
 
+    private static final int MAX_ATTEMPTS = 4;
+    private static final Duration FIRST_WAIT = Duration.ofMillis(250);
+
     private final ImageReference ref;
     private final List<RegistrySession> sessions;
     private final Path configuration;
+    private final RegistryPurpose purpose;
+    private final LongConsumer waitNanos;
 
-    RegistryRepository(ImageReference ref, List<RegistrySession> sessions, Path configuration) {
+    RegistryRepository(
+            ImageReference ref,
+            List<RegistrySession> sessions,
+            Path configuration,
+            RegistryPurpose purpose,
+            LongConsumer waitNanos) {
+        this.purpose = purpose;
+        this.waitNanos = waitNanos;
         this.ref = ref;
         this.sessions = sessions;
         this.configuration = configuration;
@@ -170,27 +185,53 @@ final class RegistryRepository {
 
     /** Fails with the registry's error message unless the response has this status. */
     void require(RegistrySession session, HttpResponse<InputStream> response, int wanted) {
-        int status = response.statusCode();
-        if (status == wanted) {
-            return;
+        if (response.statusCode() != wanted) {
+            throw refused(session, new RegistryRefusal(response.statusCode(), RegistryRefusal.reason(response)), false);
         }
-        String reason = RegistrySession.reason(response);
-        throw switch (status) {
-            case 404 -> failure(Kind.NOT_FOUND, session, "not found (" + reason + ")", "check the name and the tag");
-            case 401, 403 ->
-                failure(
-                        Kind.UNAUTHORIZED,
-                        session,
-                        "access denied (" + reason + ")",
-                        "it may not exist, or needs credentials: `muster login` keeps them in ~/.docker/config.json,"
-                                + " and --with-registry-auth sends them along");
-            default ->
-                failure(Kind.UNREACHABLE, session, "the registry failed (" + reason + ")", "see the registry's log");
-        };
+    }
+
+    /** @param ofToken whether the token service has refused: that says nothing about the existence of the image */
+    private ImageFailure refused(RegistrySession session, RegistryRefusal refusal, boolean ofToken) {
+        int status = refusal.status();
+        String reason = " (" + refusal.getMessage() + ")";
+        if (status == 401 || status == 403 || (ofToken && status < 500 && !refusal.passing())) {
+            return failure(
+                    Kind.UNAUTHORIZED,
+                    session,
+                    "access denied" + reason,
+                    "it may not exist, or needs credentials: `muster login` keeps them in ~/.docker/config.json,"
+                            + " and --with-registry-auth sends them along");
+        }
+        return status == 404
+                ? failure(Kind.NOT_FOUND, session, "not found" + reason, "check the name and the tag")
+                : new ImageFailure(
+                        Kind.UNREACHABLE,
+                        message(session, "the registry failed" + reason, "see the registry's log"),
+                        refusal);
+    }
+
+    /** Tries again after a passing error or a short pause, as far as the purpose allows. */
+    <T> T ask(Capability capability, String what, Attempt<T> attempt) throws InterruptedException {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                return askEach(capability, what, attempt);
+            } catch (ImageFailure e) {
+                Duration wait = e.getCause() instanceof RegistryRefusal refusal && refusal.passing()
+                        ? FIRST_WAIT.multipliedBy(1L << (attempts - 1))
+                        : e.notBefore();
+                if (attempts == MAX_ATTEMPTS || !wait.isPositive() || wait.compareTo(purpose.maxWait) > 0) {
+                    throw e;
+                }
+                waitNanos.accept(wait.toNanos());
+                if (Thread.interrupted()) {
+                    throw new InterruptedException("while waiting for the registry of " + ref.familiar());
+                }
+            }
+        }
     }
 
     /** Pushes go only to the registry itself. All other requests go to its mirrors first. */
-    <T> T ask(Capability capability, String what, Attempt<T> attempt) throws InterruptedException {
+    private <T> T askEach(Capability capability, String what, Attempt<T> attempt) throws InterruptedException {
         List<ImageFailure> failures = new ArrayList<>();
         boolean answeredByTls = false;
         for (RegistrySession session : sessions) {
@@ -209,6 +250,9 @@ final class RegistryRepository {
                 return askTwice(session, attempt);
             } catch (RegistryBusy e) {
                 failures.add(busy(session, session.beginPause(e)));
+            } catch (RegistryRefusal e) {
+                failures.add(refused(session, e, true));
+                answeredByTls |= endpoint.own() && endpoint.secure();
             } catch (IOException e) {
                 failures.add(unreachable(session, what, e));
             } catch (ImageFailure e) {
@@ -233,7 +277,12 @@ final class RegistryRepository {
             throws IOException, InterruptedException {
         try {
             return attempt.ask(session);
-        } catch (ConnectException | SSLException | HttpTimeoutException | RegistryBusy e) {
+        } catch (ConnectException
+                | SSLException
+                | HttpTimeoutException
+                | UnknownHostException
+                | RegistryBusy
+                | RegistryRefusal e) {
             throw e;
         } catch (IOException e) {
             return attempt.ask(session);
@@ -261,7 +310,8 @@ final class RegistryRepository {
                     + "\" in hosts.toml there if it speaks plain http";
         } else if (e instanceof HttpTimeoutException) {
             reason = "it does not answer in time";
-        } else if (e.getCause() instanceof UnresolvedAddressException
+        } else if (e instanceof UnknownHostException
+                || e.getCause() instanceof UnresolvedAddressException
                 || (e.getCause() != null && e.getCause().getCause() instanceof UnresolvedAddressException)) {
             reason = "its name cannot be resolved";
         } else {

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Puts the parts of an image into a repository (OCI distribution specification, "Pushing"). Thread safe. */
@@ -26,7 +27,8 @@ final class RegistryUpload {
     boolean has(String digest) throws InterruptedException {
         return repository.ask(Capability.PUSH, "blob " + digest, session -> {
             HttpResponse<InputStream> response = session.send("HEAD", "blobs/" + digest, Map.of());
-            if (response.statusCode() != 404) {
+            // An account that may create the repository may not be allowed to read it yet.
+            if (!Set.of(401, 403, 404).contains(response.statusCode())) {
                 repository.require(session, response, 200);
             }
             response.body().close();
@@ -53,8 +55,7 @@ final class RegistryUpload {
                 session.upload("POST", URI.create("blobs/uploads/"), BLOB, BodyPublishers::noBody);
         repository.require(session, response, 202);
         response.body().close();
-        return RegistrySession.target(
-                response.uri(), response.headers().firstValue("Location").orElse(""), false);
+        return RegistryRequests.location(response, false);
     }
 
     /** @param reference a tag, or the document's digest */

@@ -133,7 +133,7 @@ public final class UserImages {
     /** All tags that the registry has in a repository. */
     public List<ImageReference> tagsAtRegistry(ImageReference repository, String registryAuth)
             throws InterruptedException {
-        return parts.registries().open(repository, registryAuth).tags().stream()
+        return parts.registries().open(repository, registryAuth, RegistryPurpose.PULL).tags().stream()
                 .map(tag -> ImageService.reference(repository.name() + ":" + tag))
                 .toList();
     }

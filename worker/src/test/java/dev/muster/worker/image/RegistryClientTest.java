@@ -56,7 +56,7 @@ class RegistryClientTest {
         own = new ScriptedRegistry();
         other = new ScriptedRegistry();
         configure("");
-        client = new RegistryClient(new RegistryHosts(directory), nanos::get, Map.of());
+        client = new RegistryClient(new RegistryHosts(directory), nanos::get, nanos::addAndGet, Map.of());
     }
 
     @AfterEach
@@ -72,7 +72,7 @@ class RegistryClientTest {
     }
 
     private RegistryRepository repository(String auth) {
-        return client.open(ImageReference.parse(own.host() + "/team/app:1"), auth);
+        return client.open(ImageReference.parse(own.host() + "/team/app:1"), auth, RegistryPurpose.TASK);
     }
 
     @Test
@@ -186,11 +186,13 @@ class RegistryClientTest {
         });
         Map<String, String> environment = Map.of("HTTP_PROXY", "http://me:secret@" + other.host());
         ImageReference ref = ImageReference.parse("registry.test/team/app:1");
-        try (RegistryClient proxied = new RegistryClient(new RegistryHosts(directory), nanos::get, environment)) {
-            assertThat(proxied.open(ref, "").manifest("1").digest()).isEqualTo(DIGEST);
+        try (RegistryClient proxied =
+                new RegistryClient(new RegistryHosts(directory), nanos::get, nanos::addAndGet, environment)) {
+            assertThat(proxied.open(ref, "", RegistryPurpose.TASK).manifest("1").digest())
+                    .isEqualTo(DIGEST);
             assertThat(other.requests()).containsExactly("GET http://registry.test/v2/team/app/manifests/1 null");
             other.close();
-            assertThatThrownBy(() -> proxied.open(ref, "").manifest("1"))
+            assertThatThrownBy(() -> proxied.open(ref, "", RegistryPurpose.TASK).manifest("1"))
                     .hasMessageContaining("through the proxy " + other.host() + " of HTTP_PROXY");
         }
     }
@@ -204,9 +206,10 @@ class RegistryClientTest {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<List<String>> heard = threads.submit(() -> refuseOnce(proxy));
             String address = "http://me:secret@127.0.0.1:" + proxy.getLocalPort();
-            try (RegistryClient proxied =
-                    new RegistryClient(new RegistryHosts(directory), nanos::get, Map.of("https_proxy", address))) {
-                assertThatThrownBy(() -> proxied.open(ref, "").manifest("1"))
+            try (RegistryClient proxied = new RegistryClient(
+                    new RegistryHosts(directory), nanos::get, nanos::addAndGet, Map.of("https_proxy", address))) {
+                assertThatThrownBy(() ->
+                                proxied.open(ref, "", RegistryPurpose.TASK).manifest("1"))
                         .hasMessageContaining("through the proxy 127.0.0.1:" + proxy.getLocalPort());
             }
             assertThat(heard.get())
@@ -328,12 +331,12 @@ class RegistryClientTest {
     void onlyWhatIsCheckedMayComeByPlainHttpInTheEnd() throws IOException {
         URI secure = URI.create("https://registry.example.com/v2/app/blobs/" + DIGEST);
         URI storage = URI.create("http://storage.example.com/a?sig=1");
-        assertThat(RegistrySession.target(secure, storage.toString(), true)).isEqualTo(storage);
-        assertThat(RegistrySession.target(secure, "/b", false)).hasToString("https://registry.example.com/b");
-        assertThatThrownBy(() -> RegistrySession.target(secure, storage.toString(), false))
+        assertThat(RegistryRequests.target(secure, storage.toString(), true)).isEqualTo(storage);
+        assertThat(RegistryRequests.target(secure, "/b", false)).hasToString("https://registry.example.com/b");
+        assertThatThrownBy(() -> RegistryRequests.target(secure, storage.toString(), false))
                 .hasMessageContaining("refused");
         for (String location : List.of("ftp://example.com/", "file:///etc/passwd", "http://a b/", "mailto:x")) {
-            assertThatThrownBy(() -> RegistrySession.target(storage, location, true))
+            assertThatThrownBy(() -> RegistryRequests.target(storage, location, true))
                     .as(location)
                     .isInstanceOf(IOException.class);
         }
