@@ -24,7 +24,7 @@ root=$out/muster
 # The build runs the package's own Java runtime.
 java() { "$root/runtime/bin/java" -XX:+UseSerialGC "$@"; }
 
-# lib/cli has the command's jars; lib/node has the additional jars of the daemon.
+# lib/cli has the command's jars; lib/node has the additional jars of the daemon, lib/native their native libraries.
 copy_jars() {
     local jar common=()
     mkdir -p "$root/lib/cli" "$root/lib/node"
@@ -34,6 +34,7 @@ copy_jars() {
         [ -e "$root/lib/cli/${jar##*/}" ] || common+=("$jar")
     done
     pack "$root/lib/node" _x86_64 "${common[@]}"
+    strip --strip-unneeded "$root"/lib/native/*.so
 }
 
 # Gives every file the time of the commit. Caches are made afterwards, because they depend on the jars' times.

@@ -11,7 +11,7 @@ root=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 missing=()
 for command in containerd runc nft; do command -v "$command" >/dev/null || missing+=("$command"); done
 [ "${#missing[@]}" -eq 0 ] ||
-    die "not installed: ${missing[*]}; on Debian: apt-get install --no-install-recommends containerd runc crun nftables tini apparmor"
+    die "not installed: ${missing[*]}; on Debian: apt-get install --no-install-recommends containerd runc crun nftables tini apparmor ca-certificates"
 
 # Remove files left by the previous version: Java would load them too.
 (cd "$root" && find bin lib runtime -type f | LC_ALL=C sort | LC_ALL=C comm -13 files - | xargs -r -d '\n' rm -f)

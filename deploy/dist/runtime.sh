@@ -20,6 +20,8 @@ build_runtime() {
     "$JAVA_HOME/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$1"
     keep_providers "$1/conf/security/java.security"
     rm -f "$1/lib/jrt-fs.jar" "$1/lib/jexec" "$1/bin/keytool"
+    # Muster trusts the authorities of the host that it runs on, not those of the host that built it.
+    rm "$1/lib/security/cacerts"
     find "$1" -type f \( -name '*.so' -o -path '*/bin/java' -o -name jspawnhelper \) -exec strip --strip-unneeded {} +
     # The command's start-up cache records this file's time. The daemon has no cache of the JDK's classes: it would cost
     # 2 MB of memory.

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.jar.JarFile;
@@ -14,7 +15,8 @@ import java.util.zip.ZipEntry;
 /**
  * Copies jars for a package for this machine's platform. Their content is not compressed: classes load faster, and the
  * package's own compression finds the data that the jars share. Old classes are upgraded as {@link UpgradeMain} does
- * it.
+ * it. Native libraries become files in the neighbouring directory "native": Netty would unpack them into /tmp, which a
+ * hardened host mounts with noexec.
  */
 public final class PackMain {
 
@@ -38,14 +40,19 @@ public final class PackMain {
         for (int i = 2; i < arguments.length; i++) {
             Path jar = Path.of(arguments[i]);
             Map<String, byte[]> entries = JarFiles.read(jar);
+            for (var entry : entries.entrySet()) {
+                if (kept.matcher(entry.getKey()).matches()) {
+                    Path libraries = Files.createDirectories(directory.resolveSibling("native"));
+                    Files.write(libraries.resolve(Path.of(entry.getKey()).getFileName()), entry.getValue());
+                }
+            }
             entries.keySet()
                     .removeIf(name -> name.endsWith(UNUSED_PROVIDER)
                             || SIGNATURE.matcher(name).matches()
-                            || (NATIVE.matcher(name).matches()
-                                    && !kept.matcher(name).matches()));
+                            || NATIVE.matcher(name).matches());
             entries.computeIfPresent(JarFile.MANIFEST_NAME, (_, manifest) -> withoutDigests(manifest));
             // Some libraries have empty jars, for tools that look for their names.
-            if (entries.keySet().stream().anyMatch(name -> name.matches(".*\\.(class|so)"))) {
+            if (entries.keySet().stream().anyMatch(name -> name.endsWith(".class"))) {
                 UpgradeMain.upgrade(entries);
                 entries.replaceAll(
                         (name, content) -> name.endsWith(".class") ? LocalNames.removedFrom(content) : content);

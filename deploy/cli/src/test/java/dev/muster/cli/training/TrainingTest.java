@@ -94,7 +94,8 @@ class TrainingTest {
         Path others = jar("others.jar", "META-INF/native/lib_aarch_64.so", new byte[] {1});
         Path target = Files.createDirectory(directory.resolve("target"));
         PackMain.main(new String[] {target.toString(), "_x86_64", old.toString(), ours.toString(), others.toString()});
-        assertThat(target).isDirectoryNotContaining("glob:**/others.jar").isDirectoryContaining("glob:**/ours.jar");
+        assertThat(target.toFile().list()).containsExactly("old.jar");
+        assertThat(directory.resolve("native").toFile().list()).containsExactly("lib_x86_64.so");
         try (JarFile file = new JarFile(target.resolve("old.jar").toFile())) {
             JarEntry entry = file.getJarEntry("old/Larger.class");
             assertThat(entry.getMethod()).isEqualTo(ZipEntry.STORED);
