@@ -3,13 +3,7 @@ package dev.muster.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.Mount;
-import dev.muster.api.PortConfig;
-import dev.muster.api.ServiceSpec;
-import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.TimeAndRandomness;
-import dev.muster.api.UpdateConfig;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
@@ -22,7 +16,14 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.TlsContexts;
+import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.journal.Journal;
+import dev.muster.worker.journal.StandaloneRecords;
+import dev.muster.worker.log.Deliveries;
+import dev.muster.worker.log.LogQuery;
+import dev.muster.worker.log.LogSpool;
+import dev.muster.worker.volume.LocalVolumes;
+import dev.muster.worker.volume.Volume;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -37,6 +38,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -47,15 +49,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the data that commit 834ba21 wrote for a cluster of one manager and one worker. README.md beside the data says
+ * Opens the data that each released commit wrote for a cluster of one manager and one worker. README.md beside the data says
  * where it is from.
  */
 @Timeout(120)
+@ParameterizedClass
+@ValueSource(strings = {ReleasedDataTest.FIRST, "eeb9e9d5"})
 class ReleasedDataTest {
-    /** While its certificates are valid. */
-    private static final InstantSource THEN = InstantSource.fixed(Instant.parse("2026-12-18T16:00:00Z"));
+    static final String FIRST = "834ba21";
+
+    /** While their certificates are valid. */
+    private static final InstantSource THEN = InstantSource.fixed(Instant.parse("2026-12-26T11:00:00Z"));
 
     private static final SecureRandom SECURE = new SecureRandom();
     private static final TimeAndRandomness SOURCES = new TimeAndRandomness(
@@ -65,6 +74,9 @@ class ReleasedDataTest {
             SECURE);
     private static final ImageResolver NO_REGISTRY = (image, auth) -> new ImageResolver.Unresolved("no registry here");
 
+    @Parameter
+    private String version;
+
     @TempDir
     private Path directory;
 
@@ -72,8 +84,8 @@ class ReleasedDataTest {
 
     @BeforeEach
     void copy() throws IOException, URISyntaxException {
-        var released =
-                Path.of(ReleasedDataTest.class.getResource("/released/834ba21").toURI());
+        var released = Path.of(
+                ReleasedDataTest.class.getResource("/released/" + version).toURI());
         try (var files = Files.walk(released)) {
             for (var file : files.toList()) {
                 var target = directory.resolve(released.relativize(file).toString());
@@ -162,7 +174,7 @@ class ReleasedDataTest {
     }
 
     @Test
-    void nodesRememberTheirTasksAndNetworks() {
+    void nodesRememberWhatTheyHad() throws InterruptedException {
         for (var node : List.of("node-1", "node-2")) {
             assertThat(new IdentityDirectory(directory.resolve(node)).load()).isPresent();
             var journal = Journal.open(directory.resolve(node).resolve("journal"));
@@ -170,63 +182,38 @@ class ReleasedDataTest {
             assertThat(journal.networks().orElseThrow().getChangesList()).isNotEmpty();
             assertThat(journal.session().orElseThrow().getManagersList()).isNotEmpty();
         }
+        if (!version.equals(FIRST)) {
+            assertContainersVolumesAndLogs(directory.resolve("node-2"));
+        }
     }
 
-    private static void assertWhole(ClusterState state) {
-        assertThat(state.services().values())
-                .extracting(service -> service.getSpec().getAnnotations().getName())
-                .containsExactlyInAnyOrder("web", "tick", "once", "shop_cache");
-        assertThat(state.networks().values())
-                .extracting(network -> network.getSpec().getAnnotations().getName())
-                .containsExactlyInAnyOrder("back", "shop_default", "ingress");
-        assertWeb(state, state.serviceNamed("web").orElseThrow().getSpec());
-        assertThat(state.serviceNamed("web").orElseThrow().getRevision()).isEqualTo(2);
-        assertThat(state.serviceNamed("tick").orElseThrow().getSpec().hasGlobal())
-                .isTrue();
-        assertThat(state.tasksByService(state.serviceNamed("once").orElseThrow().getId()))
-                .extracting(Task::getStatus)
-                .filteredOn(status -> status.getState() == TaskState.TASK_COMPLETE)
-                .hasSize(2);
-        assertThat(state.serviceNamed("shop_cache")
-                        .orElseThrow()
-                        .getSpec()
-                        .getTask()
-                        .getContainer()
-                        .getMountsList())
-                .extracting(Mount::getSource)
-                .containsExactly("shop_data");
-
-        var back = state.networkNamed("back").orElseThrow().getSpec();
-        assertThat(back.getAttachable()).isTrue();
-        assertThat(back.getAnnotations().getLabelsMap()).containsEntry("tier", "back");
-        assertThat(back.toString()).contains("10.77.0.0/24");
-        assertThat(state.nodes().values())
-                .extracting(node -> node.getSpec().getAnnotations().getLabelsMap())
-                .anySatisfy(labels ->
-                        assertThat(labels).containsEntry("zone", "a").containsEntry("environment", "production"));
+    private void assertWhole(ClusterState state) {
+        if (version.equals(FIRST)) {
+            ReleasedStates.assertFirst(state);
+        } else {
+            ReleasedStates.assertSecond(state);
+        }
     }
 
-    private static void assertWeb(ClusterState state, ServiceSpec web) {
-        var container = web.getTask().getContainer();
-        assertThat(web.getReplicated().getReplicas()).isEqualTo(3);
-        assertThat(container.getImage()).startsWith("nginx:alpine");
-        assertThat(container.getEnvList()).containsExactlyInAnyOrder("A=1", "B=2");
-        assertThat(web.getTask().getPlacement().getConstraintsList()).containsExactly("node.role==worker");
-        assertThat(web.getUpdate().getOrder()).isEqualTo(UpdateConfig.Order.START_FIRST);
-        assertThat(web.getEndpoint().getPortsList())
-                .extracting(PortConfig::getPublishedPort, PortConfig::getTargetPort)
-                .containsExactly(org.assertj.core.groups.Tuple.tuple(8080, 80));
-        assertThat(container.getSecretsList())
-                .singleElement()
-                .extracting(reference ->
-                        state.secret(reference.getSecretId()).orElseThrow().getSpec())
-                .satisfies(secret -> {
-                    assertThat(secret.getAnnotations().getName()).isEqualTo("db_password");
-                    assertThat(secret.getData().toStringUtf8()).isEqualTo("alpha\n");
-                });
-        assertThat(container.getConfigsList())
-                .singleElement()
-                .satisfies(reference ->
-                        assertThat(state.config(reference.getConfigId())).isPresent());
+    /** Only the second version has stand-alone containers. */
+    private void assertContainersVolumesAndLogs(Path node) throws InterruptedException {
+        var containers = new StandaloneRecords(node.resolve("containers")).all();
+        assertThat(containers).singleElement().asString().contains("alone", "always", "own:/d", "10.77.0.9/24");
+
+        var volumes = LocalVolumes.open(node.resolve("volumes"), THEN, new HostEvents());
+        assertThat(volumes.list()).extracting(Volume::name).containsExactly("own", "shop_data");
+        assertThat(node.resolve("volumes/shop_data/_data/f")).hasContent("kept");
+
+        List<String> lines = new ArrayList<>();
+        try (var logs = LogSpool.open(
+                node.resolve("logs"),
+                THEN,
+                new Deliveries(System::nanoTime, SOURCES.random().split(), new SimpleMeterRegistry()))) {
+            logs.read(
+                    logs.containers().getFirst(),
+                    LogQuery.everything(),
+                    line -> lines.add(line.text().strip()));
+        }
+        assertThat(lines).containsExactly("hello");
     }
 }

@@ -7,7 +7,8 @@ import dev.muster.cli.flag.Flags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * All commands and flags of released versions must stay, because users' scripts call them. Each line of the list has a
@@ -17,9 +18,10 @@ class ReleasedCommandsTest {
 
     private static final CommandTree TREE = Muster.commands();
 
-    @Test
-    void everyCommandAndFlagIsStillThere() throws IOException {
-        try (var released = ReleasedCommandsTest.class.getResourceAsStream("/released/834ba21.tsv")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"834ba21", "eeb9e9d5"})
+    void everyCommandAndFlagIsStillThere(String version) throws IOException {
+        try (var released = ReleasedCommandsTest.class.getResourceAsStream("/released/" + version + ".tsv")) {
             var lines = new String(released.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
