@@ -58,11 +58,13 @@ of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*IT|clients[.](?!Contai
 of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*IT|(keys|recovery)[.].*IT'
 of_guide='guide[.].*IT'
 of_dashboard='dashboard[.].*IT'
+of_life='life[.].*IT'
 cluster_clients() { junit clients integration-tests "$of_clients"; }
 cluster_managers() { junit managers integration-tests "$of_managers"; }
 cluster_guide() { junit guide integration-tests "$of_guide"; }
 cluster_dashboard() { junit dashboard integration-tests "$of_dashboard"; }
-cluster_others() { junit others integration-tests "(?!$of_clients|$of_managers|$of_guide|$of_dashboard).*IT"; }
+cluster_life() { junit life integration-tests "$of_life"; }
+cluster_others() { junit others integration-tests "(?!$of_clients|$of_managers|$of_guide|$of_dashboard|$of_life).*IT"; }
 
 linters="test_scripts test_other_languages test_monitoring test_jdk test_repetition"
 units="test_manager test_worker test_overlay test_other_modules test_simulation"
@@ -82,6 +84,8 @@ if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
 elif [ -n "$clusters" ]; then
     side_by_side "$on_clusters test_package $units" "$on_clusters test_package $units" "$units"
+    # Alone, because a node that misses its heartbeats on a busy machine rightly loses its tasks.
+    job cluster_life
     job late_classes_alone
     job test_quickstart
 else

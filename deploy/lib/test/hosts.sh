@@ -39,6 +39,11 @@ leftovers() {
     awk '{ print $2 }' /proc/mounts
 }
 
+# check_daemon_logs DIR: no daemon of the cluster in DIR has logged an uncaught exception or a stack trace.
+check_daemon_logs() {
+    if grep -m 10 -B 3 -E '^Exception in thread|^\s+at \S+\(.*\)$' "$1"/node-*/log >&2; then fail "a stack trace in the logs of $1"; else pass; fi
+}
+
 test_hosts() {
     local dir before
     step "cluster.sh: hosts come and go"
@@ -153,6 +158,7 @@ test_quickstart() {
     else
         fail "quickstart.sh, run again"
     fi
+    check_daemon_logs "$MUSTER_QUICKSTART_DIR"
     "$deploy/quickstart.sh" --down || fail "quickstart.sh --down"
     compare_leftovers "$before" "quickstart.sh --down"
     if [ ! -e "$MUSTER_QUICKSTART_DIR" ]; then pass; else fail "quickstart.sh --down left $MUSTER_QUICKSTART_DIR"; fi

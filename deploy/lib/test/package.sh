@@ -22,6 +22,7 @@ test_package() {
     root=$(mktemp -d /tmp/muster-package.XXXX)
     dpkg-deb -x "$dist"/muster_*.deb "$root"
     if MUSTER_PACKAGE=$root MUSTER_QUICKSTART_DIR=$root/hosts "$deploy/quickstart.sh" >&2; then pass; else fail "quickstart.sh, package"; fi
+    check_daemon_logs "$root/hosts"
     MUSTER_QUICKSTART_DIR=$root/hosts "$deploy/quickstart.sh" --down || fail "quickstart.sh --down, package"
     rm -rf "$root"
 }
