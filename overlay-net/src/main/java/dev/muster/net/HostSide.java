@@ -4,7 +4,6 @@ import dev.muster.api.NodeNetwork;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.lb.HostTable;
-import dev.muster.net.link.Connections;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.PeerEnd;
@@ -12,7 +11,6 @@ import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.EgressPool;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
-import dev.muster.net.plan.Ipv6Twin;
 import dev.muster.net.plan.PublishedPort;
 import dev.muster.net.plan.ServicePlan;
 import dev.muster.net.tunnel.Tunnels;
@@ -52,6 +50,7 @@ final class HostSide implements AutoCloseable {
     private final int mtu;
     private final ForeignFirewalls firewalls;
     private final Ipv6Ports ipv6;
+    private final PortFlows flows;
     private final SortedMap<PublishedPort, HostTable.Target> hostPorts = new TreeMap<>();
 
     // The addresses of ports that are open on one address only.
@@ -90,6 +89,7 @@ final class HostSide implements AutoCloseable {
         this.mtu = mtu;
         this.firewalls = ForeignFirewalls.open(config, host);
         this.ipv6 = new Ipv6Ports(config, host, links);
+        this.flows = new PortFlows(host, links, false);
     }
 
     static String tableName(String prefix) {
@@ -185,7 +185,9 @@ final class HostSide implements AutoCloseable {
         if (ingress != null) {
             any |= links.joinIngress(ingress.bridge());
         }
-        any |= table.check();
+        boolean rewritten = table.check();
+        flows.mend(rewritten);
+        any |= rewritten;
         if (tracking.look()) {
             apply();
         }
@@ -243,13 +245,6 @@ final class HostSide implements AutoCloseable {
         }
         programmed = true;
         balance();
-        var gone = network.map(LocalNetwork::gone).orElseGet(Set::of);
-        if (!gone.isEmpty()) {
-            host.call(() -> Connections.forgetDatagrams(gone));
-            if (ipv6.active()) {
-                host.call(() -> Connections.forgetIpv6Datagrams(gone, address -> new Ipv6Twin(address).octets()));
-            }
-        }
         cutOff.ifPresent(address -> {
             throw OverlayException.fatal("the ingress network's subnet " + member.orElseThrow()
                     + " contains this host's"
@@ -340,12 +335,15 @@ final class HostSide implements AutoCloseable {
         var untracked = Optional.of(underlay).filter(_ -> !tracking.needed());
         var frame = new HostTable.Frame(links.egressLink(), egress, links.ingressLink(), tunnelPort, untracked);
         var state = new HostTable.State(frame, peers, mesh, open, addressed, closed);
-        table.apply(state);
+        boolean rewritten = table.apply(state);
         var network = Optional.ofNullable(ingress);
-        ipv6.apply(new Ipv6Ports.Wanted(
+        var wanted = new Ipv6Ports.Wanted(
                 state,
                 network.map(found -> found.tables().nodeAddress()),
-                network.map(LocalNetwork::tasks).orElse(Set.of())));
+                network.map(LocalNetwork::tasks).orElse(Set.of()),
+                network.map(found -> ServicePlan.stopping(found.tables())).orElse(Set.of()));
+        ipv6.apply(wanted);
+        flows.follow(wanted, rewritten);
     }
 
     /** See {@link PortChoice#bind}. */

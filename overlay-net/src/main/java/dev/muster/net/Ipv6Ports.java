@@ -25,17 +25,24 @@ final class Ipv6Ports implements AutoCloseable {
     private final OverlayConfig config;
     private final HostLinks links;
     private final HostTwins twins;
+    private final PortFlows flows;
     private @Nullable HostTable table;
     private @Nullable Wanted wanted;
     private volatile boolean active;
 
-    /** The state that the host should serve, and the tasks in the ingress network that may have connections. */
-    record Wanted(HostTable.State state, Optional<InterfaceAddress> ingress, Set<Ipv4> tasks) {}
+    /**
+     * The state that the host should serve.
+     *
+     * @param tasks the tasks in the ingress network that may have connections
+     * @param stopping those of them that are stopping in order
+     */
+    record Wanted(HostTable.State state, Optional<InterfaceAddress> ingress, Set<Ipv4> tasks, Set<Ipv4> stopping) {}
 
     Ipv6Ports(OverlayConfig config, NetworkNamespace host, HostLinks links) {
         this.config = config;
         this.links = links;
         this.twins = new HostTwins(host, links.socket());
+        this.flows = new PortFlows(host, links, true);
     }
 
     /** Whether this host accepts clients over IPv6. */
@@ -68,7 +75,9 @@ final class Ipv6Ports implements AutoCloseable {
         if (table == null) {
             remove();
         }
-        return table != null && table.check();
+        boolean rewritten = table != null && table.check();
+        flows.mend(rewritten);
+        return rewritten;
     }
 
     private void enforce(Wanted now) {
@@ -79,7 +88,7 @@ final class Ipv6Ports implements AutoCloseable {
         }
         table = table == null ? openTable() : table;
         // The table first: it keeps containers away from the host.
-        table.apply(now.state);
+        flows.follow(now, table.apply(now.state));
         twins.forward();
         var local = now.state.hostPorts().values().stream()
                 .map(HostTable.Target::address)

@@ -42,6 +42,7 @@ final class LocalNetwork implements AutoCloseable {
     private final Set<Ipv4> local = new TreeSet<>();
 
     private final Leftovers leftovers = new Leftovers();
+    private final VipFlows flows;
 
     private NetworkTables tables;
     private NetworkNames names;
@@ -52,7 +53,6 @@ final class LocalNetwork implements AutoCloseable {
     /** Addresses of sandboxes whose port is gone. */
     private Set<Ipv4> lost = new TreeSet<>();
 
-    private Set<Ipv4> gone = Set.of();
     private Set<Ipv4> abandoned = Set.of();
     private Set<Ipv4> tasks = Set.of();
     /** Null: unknown, to be read from the kernel. */
@@ -64,6 +64,7 @@ final class LocalNetwork implements AutoCloseable {
         this.names = NetworkNames.of(tables);
         this.underlay = underlay;
         this.router = bridge.ipv6Router();
+        this.flows = new VipFlows(bridge.namespace());
         if (!tables.ingress()) {
             vips.add(bridge.namespace().call(VipTable::open));
         }
@@ -149,26 +150,17 @@ final class LocalNetwork implements AutoCloseable {
     }
 
     void program(NetworkTables next) {
-        gone = Set.of();
         if (whole && next.equals(tables)) {
             return;
         }
         whole = false;
-        var before = new TreeSet<>(tasks);
         tasks = addresses(next);
-        before.removeAll(tasks);
-        gone = before;
         tables = next;
         forward();
         balance = balance.follow(ServicePlan.vips(tables));
         translate();
-        if (!gone.isEmpty() && !vips.isEmpty()) {
-            bridge.namespace().call(() -> Connections.forgetDatagrams(gone));
-            tables.ipv6()
-                    .ifPresent(
-                            ipv6 -> bridge.namespace().call(() -> Connections.forgetIpv6Datagrams(gone, ipv6::octets)));
-        }
         names = NetworkNames.of(tables);
+        flows.follow(tables, balance);
         whole = true;
     }
 
@@ -191,11 +183,6 @@ final class LocalNetwork implements AutoCloseable {
 
     NetworkNames names() {
         return names;
-    }
-
-    /** The addresses that tasks have given up since the last call of {@link #program}. */
-    Set<Ipv4> gone() {
-        return gone;
     }
 
     private static Set<Ipv4> addresses(NetworkTables tables) {
@@ -256,7 +243,13 @@ final class LocalNetwork implements AutoCloseable {
             }
         }
         for (var table : vips) {
-            any |= table.check();
+            if (table.check()) {
+                flows.doubt();
+                any = true;
+            }
+        }
+        if (flows.doubted()) {
+            flows.follow(tables, balance);
         }
         return any;
     }
@@ -286,8 +279,11 @@ final class LocalNetwork implements AutoCloseable {
     }
 
     private void translate() {
-        vips.forEach(
-                table -> table.apply(new VipTable.State(tables.nodeAddress().address(), balance, Set.copyOf(local))));
+        for (var table : vips) {
+            if (table.apply(new VipTable.State(tables.nodeAddress().address(), balance, Set.copyOf(local)))) {
+                flows.doubt();
+            }
+        }
     }
 
     @Override

@@ -72,6 +72,14 @@ final class ClusterTables {
         return this;
     }
 
+    ClusterTables stopping(String network, String task) {
+        endpoints.computeIfPresent(
+                network + "/" + task,
+                (_, endpoint) ->
+                        endpoint.toBuilder().setServing(false).setStopping(true).build());
+        return this;
+    }
+
     ClusterTables without(String network, String task) {
         endpoints.remove(network + "/" + task);
         return this;

@@ -182,9 +182,14 @@ final class Traffic implements AutoCloseable {
 
     /** A socket that can be asked again and again from the same port. */
     static DatagramSocket udp(NetworkNamespace from, String address, int port) {
+        return udp(from, 0, address, port);
+    }
+
+    /** @param ownPort the client's; 0: any */
+    static DatagramSocket udp(NetworkNamespace from, int ownPort, String address, int port) {
         return from.call(() -> {
             try {
-                var socket = new DatagramSocket();
+                var socket = new DatagramSocket(ownPort);
                 socket.setSoTimeout(TIMEOUT_MILLIS);
                 socket.connect(new InetSocketAddress(address, port));
                 return socket;

@@ -104,6 +104,7 @@ final class NetworkItems {
                         .setServing(serving(task.get(), node.get()))
                         .setLastResort(serving(task.get(), node.get())
                                 && task.get().getStatus().getListening() != Listening.LISTENING_OPEN)
+                        .setStopping(is(TaskState.TASK_RUNNING, task.get(), node.get()) && toldToStop(task.get()))
                         .addAllNames(names(state, task.get(), state.revision(task.get()))))
                 .build());
     }
@@ -197,9 +198,15 @@ final class NetworkItems {
      * only later states mean stop. A node that is merely unknown still serves: a new leader has not heard from it yet.
      */
     private static boolean serving(Task task, Node node) {
-        return task.getStatus().getState() == TaskState.TASK_RUNNING
-                && TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN)
-                && node.getStatus().getState() != NodeState.NODE_DOWN;
+        return is(TaskState.TASK_RUNNING, task, node) && !toldToStop(task);
+    }
+
+    private static boolean is(TaskState observed, Task task, Node node) {
+        return task.getStatus().getState() == observed && node.getStatus().getState() != NodeState.NODE_DOWN;
+    }
+
+    private static boolean toldToStop(Task task) {
+        return !TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
     }
 
     /** Names of this task alone: its container's, and its hostname as soon as that is known. */

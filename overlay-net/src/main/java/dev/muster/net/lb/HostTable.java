@@ -88,9 +88,12 @@ public final class HostTable implements AutoCloseable {
                 new WrittenTable<>(Nftables.open(), RulesetGeneration.open(), "ip6 " + name, new Ipv6HostText(name)));
     }
 
-    /** Applies the state. It writes only the differences, or the whole table if the current content is unknown. */
-    public void apply(State next) {
-        table.apply(next);
+    /**
+     * Applies the state. It writes only the differences, or the whole table if the current content is unknown or
+     * another program has changed it. Returns true in that case.
+     */
+    public boolean apply(State next) {
+        return table.apply(next);
     }
 
     /** Repairs the table if another program has changed it. Returns true in that case. */

@@ -47,9 +47,12 @@ public final class VipTable implements AutoCloseable {
         return new VipTable(new WrittenTable<>(Nftables.open(), RulesetGeneration.open(), text.table(), text));
     }
 
-    /** Applies the state. It writes only the differences, or the whole table if the current content is unknown. */
-    public void apply(State next) {
-        table.apply(next);
+    /**
+     * Applies the state. It writes only the differences, or the whole table if the current content is unknown or
+     * another program has changed it. Returns true in that case.
+     */
+    public boolean apply(State next) {
+        return table.apply(next);
     }
 
     /** Repairs the table if another program has changed it. Returns true in that case. */

@@ -63,15 +63,11 @@ final class WrittenTable<S> implements AutoCloseable {
         this.text = text;
     }
 
-    void apply(S next) {
-        write(next);
-    }
-
     /**
      * Writes the state. Returns true if the table had been changed. If that is unknown, the whole table is rewritten
      * too.
      */
-    private boolean write(S next) {
+    boolean apply(S next) {
         var present = inForce != null && rules.moved() ? Optional.of(print()) : left;
         boolean doubtful = inForce == null || !present.equals(left);
         boolean wrong = doubtful && (inForce == null || left.isPresent() || present.equals(Optional.of(Print.NONE)));
@@ -109,7 +105,7 @@ final class WrittenTable<S> implements AutoCloseable {
             return false;
         }
         if (inForce == null || rules.moved()) {
-            return write(wanted);
+            return apply(wanted);
         }
         if (left.isEmpty()) {
             left = Optional.of(print());

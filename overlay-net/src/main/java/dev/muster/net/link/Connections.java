@@ -1,12 +1,13 @@
 package dev.muster.net.link;
 
 import dev.muster.net.plan.Ipv4;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /** The kernel's table of translated connections. */
 public final class Connections {
@@ -28,25 +29,42 @@ public final class Connections {
     private static final int CTA_IP_V4_DST = 2;
     private static final int V6_AFTER_V4 = 2;
     private static final int CTA_PROTO_NUM = 1;
+    private static final int CTA_PROTO_SRC_PORT = 2;
+    private static final int CTA_PROTO_DST_PORT = 3;
     private static final byte TCP = 6;
     private static final byte UDP = 17;
 
     private Connections() {}
 
     /**
-     * Forgets the UDP flows in the calling thread's namespace that were translated to addresses that are no longer in
-     * use. Otherwise a client that keeps sending from its port would be sent there for ever. (TCP clients notice by
-     * themselves.)
+     * A tracked flow.
+     *
+     * @param source with {@code destination}: as its first packet had them
+     * @param translatedSource with {@code server}: the same after translation
+     */
+    public record Flow(
+            InetSocketAddress source,
+            InetSocketAddress destination,
+            InetSocketAddress translatedSource,
+            InetSocketAddress server) {
+        public boolean redirected() {
+            return !destination.equals(server);
+        }
+
+        public boolean masqueraded() {
+            return !source.equals(translatedSource);
+        }
+    }
+
+    /**
+     * Forgets UDP flows in the calling thread's namespace, so that their next packets are translated by the current
+     * rules. Otherwise a client that keeps sending from its port keeps its first translation, or the lack of one, for
+     * ever. (TCP clients notice by themselves.)
      *
      * @return the number of forgotten flows
      */
-    public static int forgetDatagrams(Set<Ipv4> gone) {
-        return forget(NetlinkRequest.Family.INET, UDP, gone, Ipv4::octets);
-    }
-
-    /** The same for flows over IPv6. The function gives the IPv6 address that belongs to an IPv4 address. */
-    public static int forgetIpv6Datagrams(Set<Ipv4> gone, Function<Ipv4, byte[]> ipv6) {
-        return forget(NetlinkRequest.Family.INET6, UDP, gone, ipv6);
+    public static int forgetDatagrams(boolean ipv6, Predicate<Flow> stale) {
+        return forget(ipv6 ? NetlinkRequest.Family.INET6 : NetlinkRequest.Family.INET, UDP, stale);
     }
 
     /**
@@ -54,11 +72,14 @@ public final class Connections {
      * packet, and a new connection from the same port would be sent to the same task for days.
      */
     public static int forgetStreams(Set<Ipv4> lost) {
-        return forget(NetlinkRequest.Family.INET, TCP, lost, Ipv4::octets);
+        return forget(
+                NetlinkRequest.Family.INET,
+                TCP,
+                flow -> flow.redirected()
+                        && lost.contains(Ipv4.of(flow.server.getAddress().getAddress())));
     }
 
-    private static int forget(int family, byte transport, Set<Ipv4> gone, Function<Ipv4, byte[]> octets) {
-        var servers = gone.stream().map(octets).map(ByteBuffer::wrap).collect(Collectors.toSet());
+    private static int forget(int family, byte transport, Predicate<Flow> stale) {
         var request = new NetlinkRequest("list flows", GET, 0)
                 .netfilter()
                 .family(family)
@@ -78,11 +99,11 @@ public final class Connections {
                 if (asked.isEmpty() || answered.isEmpty() || protocol(asked.get()) != transport) {
                     continue;
                 }
-                // Untranslated flows have the address on both sides; they end with their endpoint.
-                boolean translated =
-                        !Arrays.equals(address(asked.get(), CTA_IP_V4_DST), address(answered.get(), CTA_IP_V4_SRC));
-                var server = address(answered.get(), CTA_IP_V4_SRC);
-                if (translated && servers.contains(ByteBuffer.wrap(server))) {
+                if (stale.test(new Flow(
+                        end(asked.get(), CTA_IP_V4_SRC, CTA_PROTO_SRC_PORT),
+                        end(asked.get(), CTA_IP_V4_DST, CTA_PROTO_DST_PORT),
+                        end(answered.get(), CTA_IP_V4_DST, CTA_PROTO_DST_PORT),
+                        end(answered.get(), CTA_IP_V4_SRC, CTA_PROTO_SRC_PORT)))) {
                     var deletion = new NetlinkRequest("forget a flow", DELETE, 0)
                             .netfilter()
                             .family(family)
@@ -103,9 +124,20 @@ public final class Connections {
         return number == null ? 0 : number[0];
     }
 
-    private static byte[] address(byte[] tuple, int which) {
-        var none = new byte[0];
-        var ip = NetlinkReply.attributes(NetlinkReply.attributes(tuple, 0).getOrDefault(CTA_TUPLE_IP, none), 0);
-        return ip.getOrDefault(which, ip.getOrDefault(which + V6_AFTER_V4, none));
+    private static InetSocketAddress end(byte[] tuple, int address, int port) {
+        var parts = NetlinkReply.attributes(tuple, 0);
+        var ip = NetlinkReply.attributes(parts.getOrDefault(CTA_TUPLE_IP, new byte[0]), 0);
+        var ports = NetlinkReply.attributes(parts.getOrDefault(CTA_TUPLE_PROTO, new byte[0]), 0);
+        return new InetSocketAddress(
+                address(ip.getOrDefault(address, ip.getOrDefault(address + V6_AFTER_V4, new byte[4]))),
+                ByteBuffer.wrap(ports.getOrDefault(port, new byte[2])).getChar());
+    }
+
+    static InetAddress address(byte[] octets) {
+        try {
+            return InetAddress.getByAddress(octets);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("the kernel names an address of " + octets.length + " bytes", e);
+        }
     }
 }

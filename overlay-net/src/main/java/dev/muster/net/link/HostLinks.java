@@ -4,6 +4,7 @@ import dev.muster.api.Subnet;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The links in the host's own namespace: the egress bridge with a port for each container that reaches the outside, and
@@ -64,6 +66,15 @@ public final class HostLinks implements AutoCloseable {
                 .flatMap(found -> links.stream().filter(link -> link.index() == found.index()))
                 .map(Links.Link::mtu)
                 .findFirst();
+    }
+
+    /** The addresses of the host's links, in one version of IP. */
+    public Set<InetAddress> addresses(boolean ipv6) {
+        var octets = ipv6
+                ? Ipv6Requests.globalAddresses(socket).stream()
+                : Addresses.list(socket).stream()
+                        .map(one -> one.address().address().octets());
+        return octets.map(Connections::address).collect(Collectors.toSet());
     }
 
     /** Finds a route of the host that overlaps the subnet, ignoring routes through our own bridge. */

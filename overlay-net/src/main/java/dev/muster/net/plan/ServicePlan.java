@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which tasks take a service's new connections: the serving ones. */
@@ -84,6 +85,14 @@ public final class ServicePlan {
         var serving = addresses(tables, NetworkEndpoint::getLastResort);
         serving.putAll(addresses(tables, endpoint -> !endpoint.getLastResort()));
         return serving;
+    }
+
+    /** The tasks that are stopping in order, on hosts that answer. */
+    public static Set<Ipv4> stopping(NetworkTables tables) {
+        return tables.endpoints().values().stream()
+                .filter(task -> task.getStopping() && !task.getLastResort())
+                .map(task -> InterfaceAddress.parse(task.getAddress()).address())
+                .collect(Collectors.toSet());
     }
 
     private static Map<String, Set<Ipv4>> addresses(NetworkTables tables, Predicate<NetworkEndpoint> which) {
