@@ -51,6 +51,7 @@ final class HostSide implements AutoCloseable {
     private final ForeignFirewalls firewalls;
     private final Ipv6Ports ipv6;
     private final PortFlows flows;
+    private final Hairpins hairpins;
     private final SortedMap<PublishedPort, HostTable.Target> hostPorts = new TreeMap<>();
 
     // The addresses of ports that are open on one address only.
@@ -90,6 +91,7 @@ final class HostSide implements AutoCloseable {
         this.firewalls = ForeignFirewalls.open(config, host);
         this.ipv6 = new Ipv6Ports(config, host, links);
         this.flows = new PortFlows(host, links, false);
+        this.hairpins = new Hairpins(config, host, links);
     }
 
     static String tableName(String prefix) {
@@ -117,8 +119,10 @@ final class HostSide implements AutoCloseable {
     /** Removes all of the overlay's links and rules from the host's namespace. */
     static void remove(OverlayConfig config, NetworkNamespace host) {
         try (var links = HostLinks.open(host, config.prefix());
-                var table = host.call(() -> HostTable.open(tableName(config.prefix())))) {
+                var table = host.call(() -> HostTable.open(tableName(config.prefix())));
+                var hairpins = new Hairpins(config, host, links)) {
             table.remove();
+            hairpins.remove();
             new Ipv6Ports(config, host, links).remove();
             links.removeAll();
             ForeignFirewalls.remove(config, host);
@@ -314,6 +318,16 @@ final class HostSide implements AutoCloseable {
             }
             hostPorts.put(key, new HostTable.Target(address, port.getTargetPort()));
         }
+        hairpins.follow(gateway(), publishers());
+    }
+
+    /** Repairs the way from containers to the host-mode ports of this host. */
+    void mendHairpins() {
+        hairpins.mend(gateway(), publishers());
+    }
+
+    private Set<Ipv4> publishers() {
+        return hostPorts.values().stream().map(HostTable.Target::address).collect(Collectors.toSet());
     }
 
     void unpublish(Collection<PortConfig> ports) {
@@ -322,6 +336,7 @@ final class HostSide implements AutoCloseable {
             hostPorts.remove(key);
             hostPortAddresses.remove(key);
         }
+        hairpins.follow(gateway(), publishers());
     }
 
     void apply() {
@@ -362,6 +377,7 @@ final class HostSide implements AutoCloseable {
         firewalls.close();
         tracking.close();
         ipv6.close();
+        hairpins.close();
         table.close();
         links.close();
     }

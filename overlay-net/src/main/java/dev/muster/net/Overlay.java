@@ -169,6 +169,10 @@ public final class Overlay implements AutoCloseable {
     private List<Caretaker.Duty> duties() {
         var duties = new ArrayList<>(networks.duties());
         duties.add(new Caretaker.Duty("the host's links and rules", () -> host.mend(sandboxes.egressAddresses())));
+        duties.add(new Caretaker.Duty("host-mode ports for this node's containers", () -> {
+            host.mendHairpins();
+            return false;
+        }));
         duties.add(new Caretaker.Duty("the tunnels of encrypted networks", tunnels::mend));
         duties.addAll(sandboxes.duties());
         duties.add(new Caretaker.Duty("ports over IPv6", this::mendIpv6));

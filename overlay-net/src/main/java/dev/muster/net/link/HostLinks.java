@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The links in the host's own namespace: the egress bridge with a port for each container that reaches the outside, and
@@ -31,6 +32,9 @@ public final class HostLinks implements AutoCloseable {
     private final String prefix;
     /** Ports that an earlier daemon made may have other options. */
     private boolean portsAreOurs;
+
+    /** The containers whose ports are not isolated. */
+    private Set<Ipv4> hairpins = Set.of();
 
     /** The egress bridge's index at the last check. */
     private int egressBridge;
@@ -141,9 +145,27 @@ public final class HostLinks implements AutoCloseable {
     private List<NetlinkRequest> member(Ipv4 address, int bridge) {
         int port = egressIndex(address);
         return List.of(
-                Links.port(egressPort(address), PortOptions.EGRESS_MEMBER),
-                Neighbours.atPort(port, address),
-                Neighbours.neighbour(bridge, address));
+                options(address, hairpins), Neighbours.atPort(port, address), Neighbours.neighbour(bridge, address));
+    }
+
+    private NetlinkRequest options(Ipv4 address, Set<Ipv4> open) {
+        return Links.port(
+                egressPort(address), open.contains(address) ? PortOptions.EGRESS_PUBLISHER : PortOptions.EGRESS_MEMBER);
+    }
+
+    /** Opens the ports of these containers for frames from the same bridge, and isolates all others. */
+    public void hairpins(Set<Ipv4> open) {
+        // A port that is gone or detached gets its options when it is repaired.
+        socket.execute(Stream.concat(open.stream(), hairpins.stream())
+                .filter(address -> open.contains(address) != hairpins.contains(address))
+                .map(address -> options(address, open).tolerating(Errno.ENODEV, Errno.EOPNOTSUPP))
+                .toList());
+        hairpins = open;
+    }
+
+    /** The names of all ports of the egress bridge, as a pattern of nftables. */
+    public String egressPortNames() {
+        return prefix + EGRESS_PORT + "*";
     }
 
     /**

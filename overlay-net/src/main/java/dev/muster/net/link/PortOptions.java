@@ -24,6 +24,9 @@ record PortOptions(
     /** A container on the egress bridge: it reaches the host and what is behind it, not its neighbours. */
     static final PortOptions EGRESS_MEMBER = new PortOptions(false, false, false, true, false, false);
 
+    /** A container on the egress bridge that its neighbours, and it itself, reach through the host's translation. */
+    static final PortOptions EGRESS_PUBLISHER = new PortOptions(false, false, true, false, false, false);
+
     private static final int IFLA_BRPORT_MODE = 4;
     private static final int IFLA_BRPORT_LEARNING = 8;
     private static final int IFLA_BRPORT_UNICAST_FLOOD = 9;
