@@ -59,6 +59,7 @@ final class SandboxDescription {
             }
         }
         return new SandboxView(
+                record.spec().id(),
                 netns,
                 record.spec().attachments().stream()
                         .map(NetworkAttachment::getNetworkId)

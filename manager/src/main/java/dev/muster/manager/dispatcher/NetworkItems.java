@@ -31,6 +31,8 @@ import java.util.TreeSet;
  * are, and which services it has. Pure.
  */
 final class NetworkItems {
+    private static final String STACK_LABEL = "com.docker.stack.namespace";
+
     private NetworkItems() {}
 
     /** The whole table of a network. */
@@ -104,6 +106,8 @@ final class NetworkItems {
                         .setServing(serving(task.get(), node.get()))
                         .setLastResort(serving(task.get(), node.get())
                                 && task.get().getStatus().getListening() != Listening.LISTENING_OPEN)
+                        // Only names depend on it, and the ingress network has none.
+                        .setStarting(starting(task.get(), node.get()) && !isIngress(state, networkId))
                         .setStopping(is(TaskState.TASK_RUNNING, task.get(), node.get()) && toldToStop(task.get()))
                         .addAllNames(names(state, task.get(), state.revision(task.get()))))
                 .build());
@@ -143,7 +147,8 @@ final class NetworkItems {
         var item = NetworkService.newBuilder()
                 .setNetworkId(networkId)
                 .setServiceId(serviceId)
-                .setName(spec.getAnnotations().getName());
+                .setName(spec.getAnnotations().getName())
+                .setStack(spec.getAnnotations().getLabelsOrDefault(STACK_LABEL, ""));
         for (var config : spec.getTask().getNetworksList()) {
             if (config.getTarget().equals(networkId)) {
                 item.addAllAliases(config.getAliasesList());
@@ -201,6 +206,11 @@ final class NetworkItems {
         return is(TaskState.TASK_RUNNING, task, node) && !toldToStop(task);
     }
 
+    /** A task stays in this state from just before the start of its container until it is healthy. */
+    private static boolean starting(Task task, Node node) {
+        return is(TaskState.TASK_STARTING, task, node) && !toldToStop(task);
+    }
+
     private static boolean is(TaskState observed, Task task, Node node) {
         return task.getStatus().getState() == observed && node.getStatus().getState() != NodeState.NODE_DOWN;
     }
@@ -222,7 +232,7 @@ final class NetworkItems {
     }
 
     /**
-     * The task's node fills in the default hostname and templates. Its report is used only once the task runs: the
+     * The task's node fills in the default hostname and templates. Its report is used only once the task starts: the
      * endpoint changes then anyway, and each change is sent to every node of the network.
      */
     private static String hostname(ClusterState state, Task task, ServiceRevision revision) {
@@ -231,7 +241,7 @@ final class NetworkItems {
             return written;
         }
         var reported = task.getStatus().getContainer().getHostname();
-        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_RUNNING)
+        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_STARTING)
                         || !NodeClaims.isContainersName(state, reported, !written.isEmpty())
                 ? ""
                 : reported;

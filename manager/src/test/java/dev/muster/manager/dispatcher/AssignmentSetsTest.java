@@ -127,12 +127,13 @@ class AssignmentSetsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "db1,  TASK_STARTING, s_db.1.db1",
+        "db1,  TASK_READY,    s_db.1.db1",
+        "db1,  TASK_STARTING, s_db.1.db1 host2",
         "db1,  TASK_RUNNING,  s_db.1.db1 host2",
         "web2, TASK_STARTING, s_web.2.web2 front-door",
         "web2, TASK_RUNNING,  s_web.2.web2 front-door"
     })
-    void aHostnameThatIsATemplateIsKnownWhenTheTaskRuns(String task, TaskState observed, String names) {
+    void aHostnameThatIsATemplateIsKnownWhenTheTaskStarts(String task, TaskState observed, String names) {
         var status = Cluster3.status(observed).toBuilder()
                 .setContainer(ContainerStatus.newBuilder().setHostname("host2"));
         var state = new ClusterStateBuilder(cluster.state())
@@ -150,14 +151,16 @@ class AssignmentSetsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "TASK_RUNNING,  TASK_RUNNING,  true",
-        "TASK_COMPLETE, TASK_RUNNING,  true",
-        "TASK_READY,    TASK_READY,    false",
-        "TASK_RUNNING,  TASK_STARTING, false",
-        "TASK_SHUTDOWN, TASK_RUNNING,  false",
-        "TASK_REMOVE,   TASK_RUNNING,  false"
+        "TASK_RUNNING,  TASK_RUNNING,  false, true,  false",
+        "TASK_COMPLETE, TASK_RUNNING,  false, true,  false",
+        "TASK_READY,    TASK_READY,    false, false, false",
+        "TASK_RUNNING,  TASK_STARTING, true,  false, false",
+        "TASK_SHUTDOWN, TASK_STARTING, false, false, false",
+        "TASK_SHUTDOWN, TASK_RUNNING,  false, false, true",
+        "TASK_REMOVE,   TASK_RUNNING,  false, false, true"
     })
-    void clientsAreSentOnlyToWhatRunsAndIsToRun(TaskState desired, TaskState observed, boolean serving) {
+    void clientsAreSentOnlyToWhatRunsAndIsToRun(
+            TaskState desired, TaskState observed, boolean starting, boolean serving, boolean stopping) {
         var state = new ClusterStateBuilder(cluster.state())
                 .put(cluster.state().task("web2").orElseThrow().toBuilder()
                         .setDesiredState(desired)
@@ -167,9 +170,28 @@ class AssignmentSetsTest {
 
         assertThat(AssignmentSets.of(state, "node1")
                         .get(ItemKey.endpoint(FRONT, "web2"))
-                        .getEndpoint()
-                        .getServing())
-                .isEqualTo(serving);
+                        .getEndpoint())
+                .extracting(NetworkEndpoint::getStarting, NetworkEndpoint::getServing, NetworkEndpoint::getStopping)
+                .containsExactly(starting, serving, stopping);
+    }
+
+    @Test
+    void aTaskOnANodeThatIsDownKeepsNoClients() {
+        cluster.node("node2", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
+        cluster.task("web2", task -> task.setDesiredState(TaskState.TASK_SHUTDOWN));
+
+        assertThat(endpoint("node1", FRONT, "web2").getStopping()).isFalse();
+    }
+
+    @Test
+    void aServiceNamesItsStack() {
+        cluster.service(
+                "0web",
+                service ->
+                        service.getSpecBuilder().getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "s"));
+
+        assertThat(of("node1").get(ItemKey.service(FRONT, "0web")).getService().getStack())
+                .isEqualTo("s");
     }
 
     @ParameterizedTest

@@ -1,6 +1,8 @@
 package dev.muster.net.dns;
 
 import dev.muster.api.LetterCase;
+import dev.muster.api.NetworkEndpoint;
+import dev.muster.api.NetworkService;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;
@@ -8,85 +10,130 @@ import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.plan.ServicePlan;
 import dev.muster.net.plan.Subnets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * The DNS names of one network. A service resolves to its virtual address or, if it has none, to all its serving tasks.
- * {@code tasks.NAME} always resolves to the tasks. A hostname that several tasks share resolves to all of them. A known
- * name can have no addresses at the moment, which is different from an unknown name.
+ * The DNS names of one network. A service resolves to its virtual address or, if it has none, to its serving tasks, and
+ * to its starting ones while none serves. {@code tasks.NAME} and hostnames resolve to all tasks that have started,
+ * healthy or not. A known name can have no addresses at the moment, which is different from an unknown name.
  *
  * @param network the network's name in lower case: {@code NAME.NETWORK} is a name too
  * @param addresses by name in lower case
  * @param pointers names by address, each followed by the network's name
+ * @param stacks by task id: the names of the services and tasks that are in the same stack as the task
  */
 public record NetworkNames(
         String network,
         Subnets subnets,
         Optional<Ipv6Addresses> ipv6,
         Map<String, List<Ipv4>> addresses,
-        Map<Ipv4, String> pointers) {
+        Map<Ipv4, String> pointers,
+        Map<String, Map<String, List<Ipv4>>> stacks) {
     private static final String TASKS = "tasks.";
 
     /** No names resolve on the ingress network, because containers do not call each other there. */
     public static NetworkNames of(NetworkTables tables) {
         if (tables.ingress()) {
-            return new NetworkNames(key(tables.name()), tables.subnets(), Optional.empty(), Map.of(), Map.of());
+            return new NetworkNames(
+                    key(tables.name()), tables.subnets(), Optional.empty(), Map.of(), Map.of(), Map.of());
         }
-        var serving = new HashMap<String, List<Ipv4>>();
-        var addresses = new HashMap<String, List<Ipv4>>();
         var pointers = new HashMap<Ipv4, String>();
         for (var endpoint : tables.endpoints().values()) {
-            var address = InterfaceAddress.parse(endpoint.getAddress()).address();
-            if (endpoint.getServing()) {
-                serving.computeIfAbsent(endpoint.getServiceId(), id -> new ArrayList<>())
-                        .add(address);
-            }
-            for (var name : endpoint.getNamesList()) {
-                var bearers = addresses.computeIfAbsent(key(name), _ -> new ArrayList<>());
-                if (endpoint.getServing()) {
-                    bearers.add(address);
-                }
-                pointers.putIfAbsent(address, name + "." + tables.name());
+            if (endpoint.getNamesCount() > 0) {
+                pointers.putIfAbsent(address(endpoint), endpoint.getNames(0) + "." + tables.name());
             }
         }
-        // Several services may share an alias: then it stands for all of them.
-        var aliases = new TreeMap<String, List<Ipv4>>();
-        var names = new TreeMap<String, List<Ipv4>>();
-        var best = ServicePlan.serving(tables);
         for (var service : tables.services().values()) {
-            var tasks = serving.getOrDefault(service.getServiceId(), List.of());
-            var vip = service.getVirtualIp().isEmpty()
-                    ? Optional.<Ipv4>empty()
-                    : Optional.of(Ipv4.parse(service.getVirtualIp()));
-            var self =
-                    vip.map(List::of).orElseGet(() -> List.copyOf(best.getOrDefault(service.getServiceId(), Set.of())));
-            vip.ifPresent(address -> pointers.put(address, service.getName() + "." + tables.name()));
+            if (!service.getVirtualIp().isEmpty()) {
+                pointers.put(Ipv4.parse(service.getVirtualIp()), service.getName() + "." + tables.name());
+            }
+        }
+        var serving = ServicePlan.serving(tables);
+        var addresses = addresses(tables.endpoints().values(), tables.services().values(), serving);
+        return new NetworkNames(
+                key(tables.name()), tables.subnets(), tables.ipv6(), addresses, pointers, stacks(tables, serving));
+    }
+
+    private static Map<String, Map<String, List<Ipv4>>> stacks(NetworkTables tables, Map<String, Set<Ipv4>> serving) {
+        var tasksByService =
+                tables.endpoints().values().stream().collect(Collectors.groupingBy(NetworkEndpoint::getServiceId));
+        var servicesByStack = tables.services().values().stream()
+                .filter(service -> !service.getStack().isEmpty())
+                .collect(Collectors.groupingBy(NetworkService::getStack));
+        var stacks = new HashMap<String, Map<String, List<Ipv4>>>();
+        for (var services : servicesByStack.values()) {
+            var tasks = services.stream()
+                    .flatMap(service -> tasksByService.getOrDefault(service.getServiceId(), List.of()).stream())
+                    .toList();
+            var names = addresses(tasks, services, serving);
+            tasks.forEach(task -> stacks.put(task.getTaskId(), names));
+        }
+        return stacks;
+    }
+
+    private static Map<String, List<Ipv4>> addresses(
+            Collection<NetworkEndpoint> endpoints,
+            Collection<NetworkService> services,
+            Map<String, Set<Ipv4>> serving) {
+        var started = new HashMap<String, List<Ipv4>>();
+        var addresses = new HashMap<String, List<Ipv4>>();
+        for (var endpoint : endpoints) {
+            var own = endpoint.getServing() || endpoint.getStarting() ? List.of(address(endpoint)) : List.<Ipv4>of();
+            add(started, endpoint.getServiceId(), own);
+            endpoint.getNamesList().forEach(name -> add(addresses, key(name), own));
+        }
+        // Several services may share an alias: then it stands for all of them.
+        var aliases = new HashMap<String, List<Ipv4>>();
+        var names = new HashMap<String, List<Ipv4>>();
+        for (var service : services) {
+            var tasks = started.getOrDefault(service.getServiceId(), List.of());
+            var best = serving.get(service.getServiceId());
+            var self = service.getVirtualIp().isEmpty()
+                    ? (best == null ? tasks : List.copyOf(best))
+                    : List.of(Ipv4.parse(service.getVirtualIp()));
             names.put(key(service.getName()), self);
             names.put(TASKS + key(service.getName()), tasks);
             for (var alias : service.getAliasesList()) {
-                aliases.computeIfAbsent(key(alias), name -> new ArrayList<>()).addAll(self);
-                aliases.computeIfAbsent(TASKS + key(alias), name -> new ArrayList<>())
-                        .addAll(tasks);
+                add(aliases, key(alias), self);
+                add(aliases, TASKS + key(alias), tasks);
             }
         }
         addresses.putAll(aliases);
         addresses.putAll(names);
-        return new NetworkNames(key(tables.name()), tables.subnets(), tables.ipv6(), addresses, pointers);
+        return addresses;
+    }
+
+    private static void add(Map<String, List<Ipv4>> lists, String key, List<Ipv4> more) {
+        lists.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(more);
+    }
+
+    private static Ipv4 address(NetworkEndpoint endpoint) {
+        return InterfaceAddress.parse(endpoint.getAddress()).address();
     }
 
     /**
      * The addresses of a name in lower case, given with or without the network's name. Empty if the name is unknown.
      */
     Optional<List<Ipv4>> of(String name) {
+        return find(addresses, name);
+    }
+
+    /** The same among the names of a task's own stack. */
+    Optional<List<Ipv4>> inStackOf(String taskId, String name) {
+        return find(stacks.getOrDefault(taskId, Map.of()), name);
+    }
+
+    private Optional<List<Ipv4>> find(Map<String, List<Ipv4>> names, String name) {
         var full = "." + network;
-        var known = addresses.get(name);
+        var known = names.get(name);
         return known == null && name.endsWith(full)
-                ? Optional.ofNullable(addresses.get(name.substring(0, name.length() - full.length())))
+                ? Optional.ofNullable(names.get(name.substring(0, name.length() - full.length())))
                 : Optional.ofNullable(known);
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The resolver's decision about a name. */
@@ -56,16 +57,25 @@ sealed interface Resolution {
                 || (name.startsWith(TASKS) && name.indexOf('.', TASKS.length()) < 0);
     }
 
+    /** A name of the container's own stack wins even while it has no addresses: another stack's service is no substitute. */
     private static Optional<List<Ipv4>> addresses(String name, SandboxView view, Map<String, NetworkNames> names) {
+        return first(view, names, network -> network.inStackOf(view.id(), name))
+                .or(() -> first(view, names, network -> network.of(name)))
+                .or(() -> Optional.ofNullable(view.aliases().get(name)));
+    }
+
+    /** The answer of the first network that has addresses, or else of one that knows the name. */
+    private static Optional<List<Ipv4>> first(
+            SandboxView view, Map<String, NetworkNames> names, Function<NetworkNames, Optional<List<Ipv4>>> lookUp) {
         Optional<List<Ipv4>> nobody = Optional.empty();
         for (var id : view.networks()) {
-            var known = names.containsKey(id) ? names.get(id).of(name) : Optional.<List<Ipv4>>empty();
+            var known = Optional.ofNullable(names.get(id)).flatMap(lookUp);
             if (known.isPresent() && !known.get().isEmpty()) {
                 return known;
             }
             nobody = nobody.or(() -> known);
         }
-        return nobody.or(() -> Optional.ofNullable(view.aliases().get(name)));
+        return nobody;
     }
 
     /** All addresses of a name are in one network. */

@@ -9,6 +9,7 @@ import java.util.Map;
 /**
  * The resolver's settings for one container.
  *
+ * @param id the id of its task, if it has one
  * @param netns the namespace from which its own servers are asked
  * @param networks ids of the networks it is on, in order: the first that knows a name answers
  * @param aliases names of this container that the managers' tables may not have, in lower case
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param servers asked instead of the host's; may be empty
  */
 public record SandboxView(
+        String id,
         Path netns,
         List<String> networks,
         Map<String, List<Ipv4>> aliases,

@@ -29,6 +29,10 @@ class NetworkNamesTest {
     }
 
     private static Map<String, List<Ipv4>> addresses(NetworkEndpoint... tasks) {
+        return addresses("10.0.1.100", tasks);
+    }
+
+    private static Map<String, List<Ipv4>> addresses(String vip, NetworkEndpoint... tasks) {
         var network = NetworkAssignment.newBuilder()
                 .setNetwork(Network.newBuilder().setId("net1").setVni(4097))
                 .setNodeAddress("10.0.1.2/24")
@@ -37,7 +41,7 @@ class NetworkNamesTest {
                 .setNetworkId("net1")
                 .setServiceId("s1")
                 .setName("queue")
-                .setVirtualIp("10.0.1.100")
+                .setVirtualIp(vip)
                 .build();
         var tables = NetworkTables.index(Map.of("net1", network), List.of(), List.of(tasks), List.of(service))
                 .byId()
@@ -60,5 +64,25 @@ class NetworkNamesTest {
     void aServicesNameGoesBeforeAHostname() {
         assertThat(addresses(task("t1", FIRST, true, "queue")))
                 .containsEntry("queue", List.of(Ipv4.parse("10.0.1.100")));
+    }
+
+    @Test
+    void tasksFindEachOtherBeforeTheyAreHealthy() {
+        assertThat(addresses(task("t1", FIRST, true, "queue-1"), starting("t2", SECOND, "queue-2")))
+                .containsEntry("tasks.queue", List.of(FIRST, SECOND))
+                .containsEntry("queue-2", List.of(SECOND))
+                .containsEntry("queue.1.t2", List.of(SECOND));
+    }
+
+    @Test
+    void aServiceWithoutAVirtualAddressHasItsStartingTasksOnlyWhileNoneServes() {
+        assertThat(addresses("", starting("t1", FIRST, "a"), starting("t2", SECOND, "b")))
+                .containsEntry("queue", List.of(FIRST, SECOND));
+        assertThat(addresses("", starting("t1", FIRST, "a"), task("t2", SECOND, true, "b")))
+                .containsEntry("queue", List.of(SECOND));
+    }
+
+    private static NetworkEndpoint starting(String id, Ipv4 address, String hostname) {
+        return task(id, address, false, hostname).toBuilder().setStarting(true).build();
     }
 }

@@ -23,13 +23,15 @@ final class ResolutionTest {
                     new Subnets(List.of(InterfaceAddress.parse("10.0.1.2/24").subnet())),
                     Optional.empty(),
                     Map.of("web", List.of(FRONT_VIP), "idle", List.of()),
-                    Map.of(FRONT_VIP, "web.front")),
+                    Map.of(FRONT_VIP, "web.front"),
+                    Map.of()),
             "back",
             new NetworkNames(
                     "shop_back",
                     new Subnets(List.of(InterfaceAddress.parse("10.0.2.2/24").subnet())),
                     Optional.empty(),
                     Map.of("web", List.of(BACK_VIP), "db", List.of(BACK_VIP)),
+                    Map.of(),
                     Map.of()));
 
     private static Resolution ask(String name, int type, boolean forwards, String... networks) {
@@ -40,6 +42,7 @@ final class ResolutionTest {
         var query = DnsMessage.parse(ByteBuffer.wrap(DnsClient.query(name, type, 0)))
                 .orElseThrow();
         var view = new SandboxView(
+                "me",
                 Path.of("/nowhere"),
                 List.of(networks),
                 Map.of("me", List.of(Ipv4.parse("10.0.1.9"))),

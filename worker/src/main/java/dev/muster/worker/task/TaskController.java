@@ -223,7 +223,7 @@ final class TaskController {
         }
         var prepared = preparation.create();
         spec = prepared.spec();
-        ledger.created(containerId, prepared.hostPorts());
+        ledger.created(containerId, spec.getHostname(), prepared.hostPorts());
         events().tell("create");
         node.startTimes().prepared(preparation.pullNanos(), node.nanoClock().getAsLong() - begun);
     }

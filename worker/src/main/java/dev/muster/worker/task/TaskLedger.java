@@ -156,13 +156,16 @@ final class TaskLedger {
         });
     }
 
-    void created(String containerId, List<PortConfig> hostPorts) {
+    /** The hostname is reported before the start, so that it resolves while the container is not healthy yet. */
+    void created(String containerId, String hostname, List<PortConfig> hostPorts) {
         update(() -> {
             container = Container.CREATED;
             status = status.toBuilder()
                     .clearHostPorts()
                     .addAllHostPorts(hostPorts)
-                    .setContainer(status.getContainer().toBuilder().setContainerId(containerId))
+                    .setContainer(status.getContainer().toBuilder()
+                            .setContainerId(containerId)
+                            .setHostname(hostname))
                     .build();
         });
     }

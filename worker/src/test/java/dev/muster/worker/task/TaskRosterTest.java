@@ -245,6 +245,7 @@ class TaskRosterTest {
                                 .count()
                         > 3);
         assertThat(reports.last(id(1)).getState()).isEqualTo(TASK_STARTING);
+        assertThat(reports.last(id(1)).getContainer().getHostname()).isNotEmpty();
 
         answers.set(0);
         awaitState(1, TASK_RUNNING);
