@@ -117,6 +117,13 @@ class SwarmAndNodeTest {
     }
 
     @Test
+    void joinTokenFailsForARoleThatGetsNone() {
+        daemon.on(ControlCalls.getCluster(), GetClusterResponse.getDefaultInstance());
+        assertThat(Run.of(daemon, "swarm join-token worker"))
+                .isEqualTo(new Run(1, "", "reading a join token needs the role admin\n"));
+    }
+
+    @Test
     void joinTokenShowsAndRotates() {
         aCluster();
         daemon.on(ControlCalls.updateCluster(), UpdateClusterResponse.getDefaultInstance());

@@ -84,8 +84,8 @@ public final class MusterdMain {
         LocalApi api = LocalApi.open(options);
         Host host = Host.start(options, build, sources);
         ClusterPart part = new ClusterPart(host);
-        RemoteApi remote = new RemoteApi(host, part);
         MetricsRoutes pages = new MetricsRoutes(host, part);
+        RemoteApi remote = new RemoteApi(host, part, pages);
         DashboardSite dashboard = new DashboardSite(host, part, pages);
         MetricsSite metrics = new MetricsSite(options, pages);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(() -> {

@@ -9,6 +9,7 @@ import dev.muster.http.UserRole;
 import dev.muster.manager.access.AccessRules.Rule;
 import dev.muster.manager.write.Acting;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +32,14 @@ public final class HttpAccess implements Access {
 
     private record Standing(String route, Exchange exchange) {}
 
+    /** For each client of the TCP port. A program needs one or two, and each costs work at every change. */
+    static final int MAX_EVENT_STREAMS = 32;
+
+    private static final String EVENTS = "GET /events";
+
     private final Callers callers;
     private final Optional<CallAudit> audit;
+    private final Map<String, Integer> eventStreams = new ConcurrentHashMap<>();
     private final Set<Standing> underWay = ConcurrentHashMap.newKeySet();
 
     /** Records only the changes of the cluster's state. */
@@ -77,16 +84,36 @@ public final class HttpAccess implements Access {
                 }
                 throw new HttpFailure(403, refusal.get());
             }
-            Acting.as(CallAudit.actor(caller), () -> {
-                if (audit.isPresent()) {
-                    audit.get().run(route, exchange.by(caller), handler);
-                } else {
-                    handler.handle(exchange.by(caller));
-                }
-                return caller;
-            });
+            if (route.equals(EVENTS) && !caller.equals(HttpCaller.ROOT)) {
+                runEvents(exchange.by(caller), handler);
+            } else {
+                run(route, exchange.by(caller), handler);
+            }
         } finally {
             underWay.remove(standing);
+        }
+    }
+
+    private void run(String route, Exchange exchange, Handler handler) throws IOException {
+        Acting.as(CallAudit.actor(exchange.caller()), () -> {
+            if (audit.isPresent()) {
+                audit.get().run(route, exchange, handler);
+            } else {
+                handler.handle(exchange);
+            }
+            return route;
+        });
+    }
+
+    private void runEvents(Exchange exchange, Handler handler) throws IOException {
+        String name = exchange.caller().name();
+        try {
+            if (eventStreams.merge(name, 1, Integer::sum) > MAX_EVENT_STREAMS) {
+                throw new HttpFailure(429, name + " has " + MAX_EVENT_STREAMS + " event streams open: close one");
+            }
+            run(EVENTS, exchange, handler);
+        } finally {
+            eventStreams.computeIfPresent(name, (_, open) -> open > 1 ? open - 1 : null);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
 import dev.muster.api.ServiceLogsRequest;
+import dev.muster.api.ShownText;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogText;
 import dev.muster.http.Exchange;
@@ -73,7 +74,7 @@ final class LogFile {
                 out.write("# Older lines are left out. Choose a time to get them.\n");
             }
             for (String warning : warnings) {
-                out.write("# Lines are missing: " + warning + "\n");
+                out.write("# Lines are missing: " + ShownText.line(warning) + "\n");
             }
             var state = sight.state().get();
             for (LogMessage line : lines.inOrder()) {
@@ -81,7 +82,7 @@ final class LogFile {
                 out.write(' ');
                 out.write(LineWriter.who(state, line.getContext().getTaskId()));
                 out.write(" | ");
-                out.write(LogText.plain(line.getLine().toStringUtf8()));
+                out.write(ShownText.lines(LogText.plain(line.getLine().toStringUtf8())));
                 out.write('\n');
             }
         }

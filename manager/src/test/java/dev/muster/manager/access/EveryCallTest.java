@@ -166,6 +166,28 @@ class EveryCallTest {
     }
 
     @Test
+    void aClientCanHoldOnlySoManyEventStreams() throws IOException {
+        var access = new HttpAccess(_ -> new HttpCaller("ann", UserRole.VIEWER, "192.0.2.1"));
+
+        withEventStreams(access, HttpAccess.MAX_EVENT_STREAMS, () -> {
+            assertThat(status(access, "GET /events")).isEqualTo(429);
+            assertThat(status(access, "GET /services")).isEqualTo(200);
+        });
+        withEventStreams(
+                access,
+                HttpAccess.MAX_EVENT_STREAMS - 1,
+                () -> assertThat(status(access, "GET /events")).isEqualTo(200));
+    }
+
+    private static void withEventStreams(HttpAccess access, int open, Runnable check) throws IOException {
+        if (open == 0) {
+            check.run();
+        } else {
+            access.let("GET /events", new AskedExchange(), _ -> withEventStreams(access, open - 1, check));
+        }
+    }
+
+    @Test
     void viewersChangeNothingAndSeeNoTokens() {
         assertThat(AccessRules.all().entrySet().stream()
                         .filter(rule -> rule.getValue() == Rule.VIEWERS)

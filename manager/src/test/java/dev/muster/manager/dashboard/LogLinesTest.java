@@ -234,4 +234,10 @@ class LogLinesTest {
                             refusal -> assertThat(refusal.status()).isEqualTo(400));
         }
     }
+
+    @Test
+    void aDownloadCannotControlATerminal() throws IOException {
+        written.add(line("a", 1, 1, "\u001b]0;title\u0007one\ttwo"));
+        assertThat(ask("download=1")).endsWith("a | \\u001b]0;title\\u0007one\ttwo\n");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.muster.cli.output;
 
+import dev.muster.api.ShownText;
 import java.util.List;
 
 /** Lines {@code Title:   text} for {@code --pretty}, indented by sections. */
@@ -42,8 +43,9 @@ public final class Outline {
         return this;
     }
 
+    /** Control characters are made visible even in a pipe, which may end at a terminal too. */
     @Override
     public String toString() {
-        return text.toString();
+        return ShownText.lines(text.toString());
     }
 }

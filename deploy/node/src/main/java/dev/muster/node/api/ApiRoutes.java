@@ -12,6 +12,7 @@ import dev.muster.http.RpcRoutes;
 import dev.muster.manager.access.CallAudit;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.http.ClusterRoutes;
 import dev.muster.manager.http.ControlRoutes;
 import dev.muster.manager.http.EventRoutes;
@@ -29,6 +30,8 @@ import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
 import dev.muster.node.metrics.CountedAccess;
+import dev.muster.node.metrics.MetricsRoutes;
+import dev.muster.rpc.RpcCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -85,6 +88,18 @@ final class ApiRoutes {
                         () -> cluster(part),
                         host.sources().clock())
                 .addTo(router);
+        return router;
+    }
+
+    /** The routes of {@code --docker-addr}. A link signs in as root, and so would outlive the caller's certificate. */
+    static Router overTcp(Access access, Host host, ClusterPart part, MetricsRoutes metrics, Supplier<String> remote) {
+        Router router = of(access, host, part, remote);
+        metrics.addTo(router);
+        new RpcRoutes(router).unary(NodeCalls.dashboard(), _ -> {
+            throw new ControlFailure(
+                    RpcCode.FAILED_PRECONDITION,
+                    "links to the dashboard are made only on a manager's own socket: run `muster dashboard` there, or over ssh");
+        });
         return router;
     }
 

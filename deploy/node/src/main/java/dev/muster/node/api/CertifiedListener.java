@@ -9,6 +9,7 @@ import dev.muster.manager.trust.ApiSigner;
 import dev.muster.node.docker.DockerFrame;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
+import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.pki.ClientTrust;
 import dev.muster.pki.NodeIdentity;
 import java.net.InetSocketAddress;
@@ -26,7 +27,13 @@ final class CertifiedListener implements AutoCloseable {
     private final HttpServer http;
     private final ListenerCertificate certificate;
 
-    CertifiedListener(Host host, ClusterPart part, NodeIdentity node, ClusterStates states, Supplier<String> problem) {
+    CertifiedListener(
+            Host host,
+            ClusterPart part,
+            NodeIdentity node,
+            ClusterStates states,
+            MetricsRoutes metrics,
+            Supplier<String> problem) {
         InstantSource clock = host.sources().clock();
         var callers = new CertifiedCallers(states::current, clock);
         var clients = new ClientTrust(
@@ -37,7 +44,8 @@ final class CertifiedListener implements AutoCloseable {
         this.certificate = new ListenerCertificate(host, node, Optional.of(clients));
         this.access = ApiRoutes.access(callers, host, part);
         this.http = new HttpServer(new DockerFrame(
-                ApiRoutes.of(access, host, part, problem), host.build().version()));
+                ApiRoutes.overTcp(access, host, part, metrics, problem),
+                host.build().version()));
     }
 
     /** The port is open when this returns. A failure leaves nothing behind. */

@@ -8,6 +8,7 @@ import dev.muster.http.UserRole;
 import dev.muster.node.docker.DockerFrame;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
+import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.pki.GivenCertificate;
 import dev.muster.pki.PkiFailure;
 import io.netty.handler.ssl.SslContext;
@@ -25,9 +26,10 @@ final class OwnAuthorityListener implements AutoCloseable {
     private final SslContext tls;
     private final HttpServer http;
 
-    private OwnAuthorityListener(Host host, ClusterPart part, SslContext tls) {
+    private OwnAuthorityListener(Host host, ClusterPart part, MetricsRoutes metrics, SslContext tls) {
         this.tls = tls;
-        var routes = ApiRoutes.of(ApiRoutes.access(OwnAuthorityListener::caller, host, part), host, part, () -> "");
+        var routes = ApiRoutes.overTcp(
+                ApiRoutes.access(OwnAuthorityListener::caller, host, part), host, part, metrics, () -> "");
         this.http = new HttpServer(new DockerFrame(routes, host.build().version()));
     }
 
@@ -36,7 +38,7 @@ final class OwnAuthorityListener implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the files cannot be used
      */
-    static Optional<OwnAuthorityListener> of(Host host, ClusterPart part) {
+    static Optional<OwnAuthorityListener> of(Host host, ClusterPart part, MetricsRoutes metrics) {
         Path authority = host.options().tlsAuthority;
         Path certificate = host.options().tlsCertificate;
         Path key = host.options().tlsKey;
@@ -53,7 +55,7 @@ final class OwnAuthorityListener implements AutoCloseable {
                     CertificateFiles.read(key),
                     CertificateFiles.read(authority),
                     host.sources().clock().instant());
-            return Optional.of(new OwnAuthorityListener(host, part, server.tls()));
+            return Optional.of(new OwnAuthorityListener(host, part, metrics, server.tls()));
         } catch (IOException | PkiFailure e) {
             throw new IllegalArgumentException("cannot use tlscacert, tlscert and tlskey: " + e.getMessage(), e);
         }

@@ -8,6 +8,7 @@ import dev.muster.node.host.Host;
 import dev.muster.node.host.HostPort;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
+import dev.muster.node.metrics.MetricsRoutes;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class RemoteApi implements AutoCloseable {
     private final Host host;
     private final ClusterPart part;
     private final Optional<InetSocketAddress> address;
+    private final MetricsRoutes metrics;
     private final ManagerPulse pulse;
     private final Optional<OwnAuthorityListener> own;
     private Optional<CertifiedListener> listener = Optional.empty();
@@ -34,11 +36,12 @@ public final class RemoteApi implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the given address is invalid
      */
-    public RemoteApi(Host host, ClusterPart part) {
+    public RemoteApi(Host host, ClusterPart part, MetricsRoutes metrics) {
+        this.metrics = metrics;
         this.host = host;
         this.part = part;
         this.address = Optional.ofNullable(host.options().dockerAddress).map(RemoteApi::address);
-        this.own = OwnAuthorityListener.of(host, part);
+        this.own = OwnAuthorityListener.of(host, part, metrics);
         this.pulse = new ManagerPulse("remote-api", host, part, new ManagerPulse.Life() {
             @Override
             public void attend(ClusterStates states) {
@@ -85,7 +88,7 @@ public final class RemoteApi implements AutoCloseable {
                 return;
             }
             if (listener.isEmpty()) {
-                var fresh = new CertifiedListener(host, part, member.get().identity(), states, this::problem);
+                var fresh = new CertifiedListener(host, part, member.get().identity(), states, metrics, this::problem);
                 fresh.open(cluster.get(), address.orElseThrow());
                 listener = Optional.of(fresh);
                 LOG.log(
