@@ -9,4 +9,3 @@
   @for(var variable : view.definition().variables())<dt class="mono">${variable}</dt><dd data-keep id="env-${view.health().id()}-${variable}"><button class="plain" data-reveal="${variable}" data-service="${view.health().id()}" disabled="${!may}" title="${may ? "It is recorded who looks" : "needs the role operator"}">Show the value</button></dd>@endfor
   </dl>
 </section>
-@if(may)@template.serviceDialogs(view = view)@endif

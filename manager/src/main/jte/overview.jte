@@ -15,11 +15,11 @@
     <li>@template.age(age = problem.since())<i class="m ${problem.mark().css()}"></i>
       <div><h3><a href="${problem.link()}">${problem.name()}</a> ${problem.says()}</h3>
       <p>${problem.reason()}</p></div>
-      @if(!problem.back().isEmpty() && frame.may(UserRole.OPERATOR))<div class="acts"><button data-ask="back-${problem.back().get("id")}">Roll back…</button></div>@endif</li>
+      @if(!problem.back().isEmpty() && frame.may(UserRole.RESPONDER))<div class="acts"><button data-ask="back-${problem.back().get("id")}">Roll back…</button></div>@endif</li>
   @endfor
   </ol>
 </section>
-@if(frame.may(UserRole.OPERATOR))@for(var problem : view.problems())@if(!problem.back().isEmpty())
+@if(frame.may(UserRole.RESPONDER))@for(var problem : view.problems())@if(!problem.back().isEmpty())
 @template.act(id = "back-" + problem.back().get("id"), path = "/do/rollback", title = "Go back to what " + problem.name() + " was before?", command = "muster service rollback " + problem.name(), button = "Roll back", fields = problem.back(), content = @`<p>To ${problem.previous()}.</p>`)
 @endif@endfor@endif
 @endif

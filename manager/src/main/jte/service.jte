@@ -4,7 +4,7 @@
 @import dev.muster.http.UserRole
 @param Frame frame
 @param ServiceView view
-@template.frame(frame = frame, crumb = @`@if(!view.stack().isEmpty())<a href="/stacks/${view.stack()}">${view.stack()}</a> / @endif${view.health().name()}`, acts = @`@template.serviceActs(view = view, may = frame.may(UserRole.OPERATOR))`, content = @`
+@template.frame(frame = frame, crumb = @`@if(!view.stack().isEmpty())<a href="/stacks/${view.stack()}">${view.stack()}</a> / @endif${view.health().name()}`, acts = @`@template.serviceActs(view = view, may = frame.may(UserRole.RESPONDER), mayChange = frame.may(UserRole.OPERATOR))`, content = @`
 @if(view.why().isPresent())
 <section class="part">
   <header><h2>Why</h2><p>${view.why().get().where()}</p></header>
@@ -59,12 +59,12 @@
   <table class="revs fold">
     <tbody>
     @for(var revision : view.revisions())
-      <tr><th scope="row">${revision.number()}@if(revision.current()) <span class="soft">now</span>@endif</th><td class="one"><time datetime="${revision.made().exact()}">${revision.made().clock()}</time>@if(!revision.by().isEmpty()) <span class="soft">by ${revision.by()}</span>@endif</td><td class="wide">@if(revision.fields().isEmpty())<span class="soft">${revision.number() == 1 ? "created" : "the revision that it replaced is not kept"}</span>@else@template.differences(fields = revision.fields())@endif</td><td>@if(!revision.current())<button class="plain" data-ask="to${revision.number()}" disabled="${!frame.may(UserRole.OPERATOR)}">Back to ${revision.number()}…</button>@endif</td></tr>
+      <tr><th scope="row">${revision.number()}@if(revision.current()) <span class="soft">now</span>@endif</th><td class="one"><time datetime="${revision.made().exact()}">${revision.made().clock()}</time>@if(!revision.by().isEmpty()) <span class="soft">by ${revision.by()}</span>@endif</td><td class="wide">@if(revision.fields().isEmpty())<span class="soft">${revision.number() == 1 ? "created" : "the revision that it replaced is not kept"}</span>@else@template.differences(fields = revision.fields())@endif</td><td>@if(!revision.current())<button class="plain" data-ask="to${revision.number()}" disabled="${!frame.may(UserRole.RESPONDER)}">Back to ${revision.number()}…</button>@endif</td></tr>
     @endfor
     </tbody>
   </table>
 </section>
-@if(frame.may(UserRole.OPERATOR))
+@if(frame.may(UserRole.RESPONDER))
 @for(var revision : view.revisions())@if(!revision.current())
 @template.act(id = "to" + revision.number(), path = "/do/rollback", title = "Go back to revision " + revision.number() + " and replace " + view.health().running() + " tasks?", command = "muster service rollback --to " + revision.number() + " " + view.health().name(), button = "Back to " + revision.number(), fields = revision.back(), content = @`<p>Its tasks become as they were at ${revision.made().clock()}. The number of tasks stays.</p>`)
 @endif@endfor
@@ -80,4 +80,5 @@
 </section>
 @endif
 @template.definition(view = view, may = frame.may(UserRole.OPERATOR))
+@if(frame.may(UserRole.RESPONDER))@template.serviceDialogs(view = view)@endif
 `)

@@ -4,7 +4,7 @@
 @import java.util.Map
 @param Frame frame
 @param ServicesView view
-!{var may = frame.may(UserRole.OPERATOR);}
+!{var may = frame.may(UserRole.RESPONDER);}
 @template.frame(frame = frame, content = @`
 <section class="part">
   <header><h2>Services</h2><p>problems first</p></header>
@@ -26,7 +26,7 @@
     @endfor
     </tbody>
   </table>
-  <div class="acts"><button data-ask="restart-marked" data-marked disabled>Restart marked…</button><button data-ask="remove-marked" data-marked disabled>Remove marked…</button>@if(!may)<span class="soft">needs the role operator</span>@endif</div>
+  <div class="acts"><button data-ask="restart-marked" data-marked disabled>Restart marked…</button>@if(!may || frame.may(UserRole.OPERATOR))<button data-ask="remove-marked" data-marked disabled>Remove marked…</button>@endif@if(!may)<span class="soft">needs the role operator</span>@endif</div>
   @endif
   @template.pager(page = view.services(), what = "services", query = view.query())
   </div>

@@ -29,8 +29,9 @@
 <section class="part">
   <header><h2>Roles</h2></header>
   <dl class="diff">
-    <dt>viewer</dt><dd>sees everything but values of environment variables, and reads logs</dd>
-    <dt>operator</dt><dd>also changes services, stacks, networks, secrets and configs, and opens shells. Anybody who may deploy services is root on the nodes.</dd>
+    <dt>viewer</dt><dd>sees everything but values of environment variables and passwords in mount options, and reads logs</dd>
+    <dt>responder</dt><dd>also scales, restarts and rolls back services, and pauses their updates</dd>
+    <dt>operator</dt><dd>also changes services, stacks, networks, secrets and configs, and opens shells. An operator can mount any directory of a host, and so become root on the nodes, and admin through a manager's socket.</dd>
     <dt>admin</dt><dd>also changes nodes, the cluster, and who may do what</dd>
   </dl>
 </section>

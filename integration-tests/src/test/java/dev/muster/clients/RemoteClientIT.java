@@ -9,6 +9,7 @@ import dev.muster.cluster.Run;
 import dev.muster.cluster.SwarmView;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +53,7 @@ class RemoteClientIT {
         cluster.restart(SERVER, OPTIONS);
         cluster.type(
                         1,
-                        "for role in viewer operator admin; do muster client create --role $role --out "
+                        "for role in viewer responder operator admin; do muster client create --role $role --out "
                                 + files("$role") + " $role; done")
                 .ok();
         Eventually.within(
@@ -73,6 +74,33 @@ class RemoteClientIT {
                         .lines())
                 .hasSize(WORKER);
         assertThat(curl("viewer", "https://" + address() + "/_ping").ok()).isEqualTo("OK");
+        assertThat(curl("viewer", "https://" + address() + "/metrics").ok()).contains("muster_http_requests");
+        aResponderScalesAndRestartsOnly();
+    }
+
+    private void aResponderScalesAndRestartsOnly() {
+        cluster.type(
+                        1,
+                        "muster service create -d --no-resolve-image --name idle --replicas 0 --constraint node.hostname==none -e WORD=swordfish idle")
+                .ok();
+        for (var client : List.of(" docker ", " muster ")) {
+            for (var command : List.of("scale -d idle=1", "update -d --force idle", "rollback -d idle")) {
+                cluster.type(1, docker("responder", "service " + command).replace(" docker ", client))
+                        .ok();
+            }
+            assertThat(cluster.type(
+                                    1,
+                                    docker("responder", "service update -d --user 1 idle")
+                                            .replace(" docker ", client))
+                            .err())
+                    .contains("changing user needs the role operator");
+        }
+        assertThat(cluster.type(1, "muster service inspect idle").ok()).contains("WORD=swordfish");
+        Eventually.within(
+                SOON,
+                () -> assertThat(cluster.type(1, "muster audit -f object=idle").ok())
+                        .contains("deploy.replicas: 0 -> 1", "refused for the role responder", "ShowValues"));
+        cluster.type(1, "muster service rm idle").ok();
     }
 
     @Test
@@ -127,7 +155,7 @@ class RemoteClientIT {
                 SOON,
                 () -> assertThat(cluster.type(WORKER, "muster info 2>&1").ok())
                         .contains("(--docker-addr): that takes a manager of a swarm"));
-        cluster.type(1, "muster client rm operator admin").ok();
+        cluster.type(1, "muster client rm responder operator admin").ok();
         cluster.restart(WORKER, "");
         cluster.restart(SERVER, "");
         new SwarmView(cluster).awaitReachable(SOON, SERVER, 1);

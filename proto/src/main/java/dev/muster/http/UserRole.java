@@ -8,9 +8,12 @@ import java.util.Optional;
 public enum UserRole {
     /** Sees everything except secrets, tokens and values of environment variables. Reads logs. */
     VIEWER,
+    /** Also scales, restarts and rolls back services, and pauses their updates. Cannot bring in anything new. */
+    RESPONDER,
     /**
      * Also changes services, stacks, networks, secrets and configs, and runs commands in containers. A service can
-     * mount a host's directories and every secret, so an operator is effectively root on the nodes.
+     * mount a host's directories and every secret, so an operator is root on the nodes, and through a manager's
+     * socket an admin.
      */
     OPERATOR,
     /** May do everything, including changes to nodes, the cluster itself, and users. */

@@ -35,6 +35,8 @@ public final class AccessRules {
         MANAGERS_EARLY,
         /** Users with read access, and all higher roles. */
         VIEWERS,
+        /** Users who may scale, restart and roll back, and all higher roles. */
+        RESPONDERS,
         /** Users who may change what runs, and admins. */
         OPERATORS,
         /** Users who may do everything. */
@@ -45,6 +47,7 @@ public final class AccessRules {
             return switch (this) {
                 case ANYONE, ANY_NODE, MANAGERS, MANAGERS_EARLY -> Optional.empty();
                 case VIEWERS -> Optional.of(UserRole.VIEWER);
+                case RESPONDERS -> Optional.of(UserRole.RESPONDER);
                 case OPERATORS -> Optional.of(UserRole.OPERATOR);
                 case ADMINS -> Optional.of(UserRole.ADMIN);
             };
@@ -79,6 +82,7 @@ public final class AccessRules {
         var rules = new HashMap<String, Rule>();
         ofNodes(rules);
         ofViewers(rules);
+        ofResponders(rules);
         ofOperators(rules);
         ofOperatorsOnANode(rules);
         ofOperatorsOnContainers(rules);
@@ -181,13 +185,25 @@ public final class AccessRules {
             """);
     }
 
+    /** The handlers of updates let a responder change only the number of tasks, and force a restart. */
+    private static void ofResponders(Map<String, Rule> rules) {
+        put(rules, Rule.RESPONDERS, ControlCalls.updateService(), ControlCalls.pauseUpdate());
+        put(rules, Rule.RESPONDERS, """
+            POST /services/{id}/update
+            POST /do/scale
+            POST /do/restart
+            POST /do/restart-services
+            POST /do/rollback
+            POST /do/pause
+            POST /do/resume
+            """);
+    }
+
     private static void ofOperators(Map<String, Rule> rules) {
         put(
                 rules,
                 Rule.OPERATORS,
                 ControlCalls.createService(),
-                ControlCalls.updateService(),
-                ControlCalls.pauseUpdate(),
                 ControlCalls.removeService(),
                 ControlCalls.createSecret(),
                 ControlCalls.updateSecret(),
@@ -205,7 +221,6 @@ public final class AccessRules {
         // The daemon contacts registries on behalf of the caller.
         put(rules, Rule.OPERATORS, """
             POST /services/create
-            POST /services/{id}/update
             DELETE /services/{id}
             POST /secrets/create
             POST /secrets/{id}/update
@@ -224,15 +239,9 @@ public final class AccessRules {
             POST /resized/{shell}
             POST /do/preview
             POST /do/deploy
-            POST /do/scale
-            POST /do/restart
-            POST /do/rollback
             POST /do/remove-service
-            POST /do/pause
-            POST /do/resume
             POST /do/change
             POST /do/reveal
-            POST /do/restart-services
             POST /do/remove-services
             POST /do/remove-stack
             POST /do/create-network

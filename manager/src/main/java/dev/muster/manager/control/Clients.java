@@ -55,7 +55,7 @@ public final class Clients {
         }
         var role = UserRole.of(request.getRole())
                 .orElseThrow(() -> ControlFailure.invalid(
-                        "invalid role '" + request.getRole() + "': it is viewer, operator or admin"));
+                        "invalid role '" + request.getRole() + "': it is viewer, responder, operator or admin"));
         var lifetime = Durations.duration(request.hasLifetime(), request.getLifetime(), LIFETIME);
         if (lifetime.compareTo(SHORTEST_LIFETIME) < 0 || lifetime.compareTo(LONGEST_LIFETIME) > 0) {
             throw ControlFailure.invalid(

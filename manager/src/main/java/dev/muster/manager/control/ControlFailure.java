@@ -49,7 +49,7 @@ public final class ControlFailure extends RpcFailure {
     /**
      * The object was written since the caller read it. Swarm has no error code for this, so clients match on the text.
      */
-    static ControlFailure outOfSequence() {
+    public static ControlFailure outOfSequence() {
         return new ControlFailure(RpcCode.UNKNOWN, "update out of sequence");
     }
 

@@ -110,8 +110,8 @@ public final class Users {
 
     private static UserRole role(String word) {
         return UserRole.of(word)
-                .orElseThrow(
-                        () -> ControlFailure.invalid("invalid role '" + word + "': it is viewer, operator or admin"));
+                .orElseThrow(() -> ControlFailure.invalid(
+                        "invalid role '" + word + "': it is viewer, responder, operator or admin"));
     }
 
     PasswordHash kept(String password) {

@@ -54,7 +54,6 @@ public final class ControlRoutes {
         on(ControlCalls.createService(), (control, q) -> control.services().create(q));
         on(ControlCalls.getService(), (control, q) -> control.services().get(q));
         on(ControlCalls.listServices(), (control, q) -> control.services().list(q));
-        on(ControlCalls.updateService(), (control, q) -> control.services().update(q));
         on(ControlCalls.pauseUpdate(), (control, q) -> control.services().pauseUpdate(q));
         on(ControlCalls.removeService(), (control, q) -> control.services().remove(q));
         on(ControlCalls.getTask(), (control, q) -> control.tasks().get(q));
@@ -85,6 +84,10 @@ public final class ControlRoutes {
         on(ControlCalls.listUsers(), (control, q) -> control.users().list(q));
         on(ControlCalls.updateUser(), (control, q) -> control.users().update(q));
         on(ControlCalls.removeUser(), (control, q) -> control.users().remove(q));
+        routes.unary(
+                ControlCalls.updateService(),
+                (caller, q) -> Visible.to(
+                        caller, control.get().services().update(ResponderUpdate.allowed(caller, control.get(), q))));
         routes.unary(
                 ControlCalls.serviceHistory(),
                 (caller, q) -> control.get().services().history(Visible.asked(caller, q)));

@@ -95,7 +95,11 @@ final class ServiceRoutes {
             case "previous" -> asked.setRollback(true);
             case String unknown -> throw new HttpFailure(500, "unrecognized rollback option " + unknown);
         }
-        return warnings(Json.object(), control.services().update(asked.build()).getWarningsList());
+        return warnings(
+                Json.object(),
+                control.services()
+                        .update(ResponderUpdate.allowed(request.exchange().caller(), control, asked.build()))
+                        .getWarningsList());
     }
 
     private static ServiceSpec withAddresses(Control control, String service, ServiceSpec sent) {

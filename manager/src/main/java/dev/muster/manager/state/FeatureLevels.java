@@ -35,6 +35,9 @@ public final class FeatureLevels {
     /** Categories of audit entries: an older manager would count all entries against one limit. */
     private static final int AUDIT_CATEGORIES = 6;
 
+    /** The role responder: an older manager would let nobody in who has it. */
+    private static final int RESPONDERS = 6;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -46,6 +49,11 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().getUser().getRole().equals("responder")
+                || change.getObject().getCluster().getApiClientsList().stream()
+                        .anyMatch(client -> client.getRole().equals("responder"))) {
+            return RESPONDERS;
+        }
         if (change.getObject().getNetwork().getSpec().getIpv6()) {
             return DUAL_STACK;
         }

@@ -87,7 +87,7 @@ class EveryCallTest {
                     case WORKER, DEMOTED, REMOVED_WORKER -> Code.PERMISSION_DENIED;
                     case REMOVED_MANAGER -> Code.NOT_FOUND;
                 };
-            case VIEWERS, OPERATORS, ADMINS -> Code.PERMISSION_DENIED;
+            case VIEWERS, RESPONDERS, OPERATORS, ADMINS -> Code.PERMISSION_DENIED;
         };
     }
 
@@ -95,6 +95,7 @@ class EveryCallTest {
     enum User {
         NOBODY,
         VIEWER,
+        RESPONDER,
         OPERATOR,
         ADMIN
     }
@@ -138,7 +139,8 @@ class EveryCallTest {
         return switch (rule) {
             case ANYONE, ANY_NODE, MANAGERS, MANAGERS_EARLY -> 403;
             case VIEWERS -> 200;
-            case OPERATORS -> user == User.VIEWER ? 403 : 200;
+            case RESPONDERS -> user == User.VIEWER ? 403 : 200;
+            case OPERATORS -> user == User.VIEWER || user == User.RESPONDER ? 403 : 200;
             case ADMINS -> user == User.ADMIN ? 200 : 403;
         };
     }

@@ -66,7 +66,7 @@ class ClientsTest {
     @ParameterizedTest
     @CsvSource({
         "-ann, viewer, PT1H, invalid client name '-ann'",
-        "ann, root, PT1H, 'invalid role ''root'': it is viewer, operator or admin'",
+        "ann, root, PT1H, 'invalid role ''root'': it is viewer, responder, operator or admin'",
         "ann, viewer, PT1S, valid for one minute at least",
     })
     void whatMakesNoSenseIsRefused(String name, String role, String lifetime, String why) {

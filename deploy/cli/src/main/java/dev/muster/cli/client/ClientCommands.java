@@ -72,8 +72,8 @@ public final class ClientCommands {
                         NONE,
                         "string",
                         "viewer",
-                        "viewer: can only read; operator: also changes services, stacks, networks, secrets and"
-                                + " configs, which is equivalent to root on the nodes; admin: everything");
+                        "viewer: can only read; responder: also scales, restarts and rolls back; operator: also"
+                                + " changes what runs, and so can become root on the nodes and admin; admin: everything");
     }
 
     private static int create(Invocation invocation) {

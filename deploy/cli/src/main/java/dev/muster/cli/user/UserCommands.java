@@ -69,7 +69,7 @@ public final class UserCommands {
                                 .arguments(1, Command.ANY),
                         Command.of(
                                         "role",
-                                        "USER viewer|operator|admin",
+                                        "USER viewer|responder|operator|admin",
                                         "Give a user another role, and sign the user out everywhere",
                                         Flags::none,
                                         UserCommands::changeRole)
@@ -90,8 +90,8 @@ public final class UserCommands {
                         NONE,
                         "string",
                         "viewer",
-                        "viewer: can only read; operator: also changes services, stacks, networks, secrets and"
-                                + " configs, which is equivalent to root on the nodes; admin: everything");
+                        "viewer: can only read; responder: also scales, restarts and rolls back; operator: also"
+                                + " changes what runs, and so can become root on the nodes and admin; admin: everything");
     }
 
     private static int add(Invocation invocation) {

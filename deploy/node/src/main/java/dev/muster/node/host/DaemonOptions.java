@@ -212,8 +212,9 @@ public final class DaemonOptions {
 
     @Option(
             names = "--allow-privileged",
-            description = "Let services use this host's devices and --privileged: every user who may create"
-                    + " services then has root access to this host.")
+            description =
+                    "Let services use this host's devices and --privileged. Even without it, a user who may create"
+                            + " services can become root on this host, with a bind mount.")
     public boolean allowPrivileged;
 
     @Option(

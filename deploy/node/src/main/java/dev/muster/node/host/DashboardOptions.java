@@ -81,7 +81,7 @@ public final class DashboardOptions {
     @Option(
             names = "--dashboard-group",
             paramLabel = "GROUP=ROLE",
-            description = "Give a group of the proxy or the provider a role: viewer, operator or admin; * is"
+            description = "Give a group of the proxy or the provider a role: viewer, responder, operator or admin; * is"
                     + " everybody; may be repeated.")
     public List<String> groups = List.of();
 }

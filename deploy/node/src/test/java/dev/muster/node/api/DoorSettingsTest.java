@@ -39,7 +39,7 @@ class DoorSettingsTest {
             {"--dashboard-cert", "a", "need each other"},
             {"--dashboard-proxy", "192.0.2.1", "--dashboard-group GROUP=ROLE"},
             {"--dashboard-oidc", "https://sso.example.com", "--dashboard-group GROUP=ROLE"},
-            {"--dashboard-group", "ops=king", "a role is viewer, operator or admin"}
+            {"--dashboard-group", "ops=king", "a role is viewer, responder, operator or admin"}
         };
         for (String[] one : incomplete) {
             assertThatThrownBy(() -> settings(one[0], one[1])).hasMessageContaining(one[2]);

@@ -29,8 +29,8 @@ public record GroupRoles(Map<String, UserRole> roles) {
             int equals = one.lastIndexOf('=');
             Optional<UserRole> role = UserRole.of(one.substring(equals + 1));
             if (equals <= 0 || role.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "--dashboard-group " + one + ": it is GROUP=ROLE, and a role is viewer, operator or admin");
+                throw new IllegalArgumentException("--dashboard-group " + one
+                        + ": it is GROUP=ROLE, and a role is viewer, responder, operator or admin");
             }
             roles.merge(one.substring(0, equals), role.get(), (a, b) -> a.includes(b) ? a : b);
         }
