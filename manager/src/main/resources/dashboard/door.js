@@ -67,6 +67,7 @@ async function returnFromProvider() {
   history.replaceState(null, '', sessionStorage.getItem(AIM) || '/');
   sessionStorage.removeItem(STATE);
   sessionStorage.removeItem(AIM);
+  if (told.get('error') === 'invalid_scope') return 'The identity provider does not give this client a scope that was asked for. Name its scopes with musterd --dashboard-oidc-scope.';
   if (told.get('error')) return `The login was refused: ${told.get('error_description') || told.get('error')}`;
   if (!state || told.get('state') !== state) return 'This login was not begun in this browser. Sign in again.';
   return enter({ site: location.origin, state, provided: told.get('code') || '' });

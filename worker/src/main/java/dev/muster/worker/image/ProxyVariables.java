@@ -1,6 +1,7 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.LetterCase;
+import dev.muster.dial.HttpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,6 +42,10 @@ final class ProxyVariables extends ProxySelector {
      * @param login "user:password", or ""
      */
     record ProxyAddress(String variable, String host, int port, String login) {
+        HttpProxy proxy() {
+            return new HttpProxy(InetSocketAddress.createUnresolved(host, port), login);
+        }
+
         @Override
         public String toString() {
             return host + ":" + port + " of " + variable;

@@ -6,8 +6,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -28,12 +26,7 @@ record RegistryRequests(HttpDialer http, Optional<ProxyVariables> proxies) {
     /** Sends one request; the caller closes the body. */
     HttpResponse<InputStream> send(URI uri, HttpRequest.Builder request) throws IOException, InterruptedException {
         request.header("User-Agent", "muster");
-        proxies.flatMap(each -> each.to(uri))
-                .map(ProxyVariables.ProxyAddress::login)
-                .filter(login -> !login.isEmpty())
-                .ifPresent(login -> request.header(
-                        "Proxy-Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
+        proxies.flatMap(each -> each.to(uri)).ifPresent(each -> each.proxy().authorize(request));
         return http.send(uri, request, HttpResponse.BodyHandlers.ofInputStream());
     }
 

@@ -1,7 +1,9 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.Subnet;
+import dev.muster.dial.HttpProxy;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +43,21 @@ public record RegistrySettings(
     public static RegistrySettings of(Path hostsDirectory) {
         return new RegistrySettings(
                 hostsDirectory, List.of(), List.of(), System.getenv(), USUAL_TRANSFERS, USUAL_TRANSFERS);
+    }
+
+    /**
+     * The proxy for an address; empty if it is reached directly.
+     *
+     * @throws IllegalArgumentException if the proxy cannot be used
+     */
+    public Optional<HttpProxy> proxyTo(URI address) {
+        try {
+            return ProxyVariables.of(environment)
+                    .flatMap(proxies -> proxies.to(address))
+                    .map(ProxyVariables.ProxyAddress::proxy);
+        } catch (ImageFailure e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     /** Resolves the host name only if subnets are listed. */

@@ -50,7 +50,8 @@ public final class DashboardSite implements AutoCloseable {
         this.host = host;
         this.part = part;
         this.marker = host.options().dataDir.resolve("dashboard");
-        this.settings = DoorSettings.of(host.options().dashboard, host.sources().clock());
+        this.settings = DoorSettings.of(host.options(), host.sources().clock());
+        settings.warning().ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, "{0}", warning));
         this.codes =
                 new LoginCodes(host.sources().secureRandom(), host.sources().clock());
         this.porch = new DashboardPorch(host, part, PORT);

@@ -4,7 +4,9 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.manager.placement.AddressRange;
+import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.DashboardOptions;
+import dev.muster.worker.image.RegistrySettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -32,7 +34,8 @@ record DoorSettings(
     private static final int SHORTEST_SECRET = 16;
 
     /** @throws IllegalArgumentException if an option is wrong or needs another option that is missing */
-    static DoorSettings of(DashboardOptions options, InstantSource clock) {
+    static DoorSettings of(DaemonOptions daemon, InstantSource clock) {
+        DashboardOptions options = daemon.dashboard;
         Path certificate = options.certificate;
         Path key = options.key;
         require((certificate == null) == (key == null), "--dashboard-cert and --dashboard-key need each other");
@@ -48,8 +51,20 @@ record DoorSettings(
                         : Optional.of(new CertificateFiles(certificate, key, clock)),
                 options.proxies.stream().map(DoorSettings::range).toList(),
                 secret(options.proxySecret, SHORTEST_SECRET),
-                provider(options, roles),
+                provider(options, roles, daemon.registries.settings()),
                 roles);
+    }
+
+    /** A setting that is allowed, but may let strangers in. */
+    Optional<String> warning() {
+        return provider.flatMap(
+                settings -> roles.of(List.of())
+                        .map(
+                                role -> "--dashboard-group *=" + role.word()
+                                        + " gives this role to everybody who can sign in at "
+                                        + settings.issuer()
+                                        + ". At Google, and where people register themselves, that is anybody in"
+                                        + " the world: give roles to groups instead, or to a Google domain with --dashboard-oidc-claim hd"));
     }
 
     private static void require(boolean right, String otherwise) {
@@ -64,13 +79,20 @@ record DoorSettings(
                         "--dashboard-proxy " + text + ": it is an address, or a range such as 192.0.2.0/28"));
     }
 
-    private static Optional<OpenId.Settings> provider(DashboardOptions options, GroupRoles roles) {
+    private static Optional<OpenId.Settings> provider(
+            DashboardOptions options, GroupRoles roles, RegistrySettings outside) {
         if (options.provider.isEmpty()) {
             return Optional.empty();
         }
         require(!options.client.isEmpty(), "--dashboard-oidc needs --dashboard-oidc-client");
         return Optional.of(new OpenId.Settings(
-                URI.create(options.provider), options.client, secret(options.clientSecret, 1), options.claim, roles));
+                URI.create(options.provider),
+                options.client,
+                secret(options.clientSecret, 1),
+                options.scopes,
+                options.claim,
+                roles,
+                outside::proxyTo));
     }
 
     private static Optional<Supplier<String>> secret(@Nullable Path file, int shortest) {

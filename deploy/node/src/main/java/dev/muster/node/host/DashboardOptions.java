@@ -75,8 +75,18 @@ public final class DashboardOptions {
     @Option(
             names = "--dashboard-oidc-claim",
             paramLabel = "NAME",
-            description = "The claim that holds a user's groups (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The claim that holds a user's groups, or a path such as realm_access.roles (default: ${DEFAULT-VALUE}).")
     public String claim = "groups";
+
+    @Option(
+            names = "--dashboard-oidc-scope",
+            paramLabel = "SCOPE,...",
+            split = "[ ,]+",
+            splitSynopsisLabel = ",",
+            description = "The scopes to ask for, besides openid (default: profile, email, and groups if the provider"
+                    + " lists it).")
+    public List<String> scopes = List.of();
 
     @Option(
             names = "--dashboard-group",

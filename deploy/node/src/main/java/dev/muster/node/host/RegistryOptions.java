@@ -53,13 +53,13 @@ public final class RegistryOptions {
     @Option(
             names = "--https-proxy",
             paramLabel = "URL",
-            description = "The proxy for registries with TLS (default: HTTPS_PROXY).")
+            description = "The proxy for registries with TLS, and for the identity provider (default: HTTPS_PROXY).")
     String httpsProxy = "";
 
     @Option(
             names = "--no-proxy",
             paramLabel = "HOST,...",
-            description = "Registries that are reached without a proxy (default: NO_PROXY).")
+            description = "Hosts that are reached without a proxy (default: NO_PROXY).")
     String noProxy = "";
 
     /** Throws {@link IllegalArgumentException} for a value that cannot be used. */

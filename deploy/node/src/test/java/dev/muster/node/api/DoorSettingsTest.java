@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.LocalNodeState;
+import dev.muster.dial.HttpProxy;
 import dev.muster.manager.dashboard.Porch.Reason;
 import dev.muster.manager.dashboard.view.Standing;
 import dev.muster.node.host.DaemonOptions;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -23,7 +26,7 @@ class DoorSettingsTest {
     private static DoorSettings settings(String... arguments) {
         var options = new DaemonOptions();
         new CommandLine(options).parseArgs(arguments);
-        return DoorSettings.of(options.dashboard, InstantSource.system());
+        return DoorSettings.of(options, InstantSource.system());
     }
 
     @Test
@@ -49,6 +52,32 @@ class DoorSettingsTest {
         assertThatThrownBy(
                         () -> settings("--dashboard-oidc", "https://sso.example.com", "--dashboard-group", "*=viewer"))
                 .hasMessageContaining("--dashboard-oidc-client");
+    }
+
+    private static DoorSettings withProvider(String more) {
+        return settings(
+                ("--dashboard-oidc https://sso.example.com --dashboard-oidc-client muster " + more).split(" ", -1));
+    }
+
+    @Test
+    void aRoleForEverybodyAtAProviderIsWarnedOf() {
+        assertThat(withProvider("--dashboard-group *=viewer").warning().orElseThrow())
+                .contains("anybody in the world");
+        assertThat(withProvider("--dashboard-group ops=admin").warning()).isEmpty();
+    }
+
+    @Test
+    void theProviderHasItsScopesAndTheProxyOfRegistries() {
+        var provider = withProvider("--dashboard-group ops=admin --dashboard-oidc-scope email,roles"
+                        + " --https-proxy http://u:p@proxy.example.com:3128 --no-proxy inside.example.com")
+                .provider()
+                .orElseThrow();
+
+        assertThat(provider.scopes()).containsExactly("email", "roles");
+        assertThat(provider.proxies().apply(provider.issuer()))
+                .contains(new HttpProxy(InetSocketAddress.createUnresolved("proxy.example.com", 3128), "u:p"));
+        assertThat(provider.proxies().apply(URI.create("https://inside.example.com")))
+                .isEmpty();
     }
 
     @Test

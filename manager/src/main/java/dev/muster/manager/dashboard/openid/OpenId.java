@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.openid;
 
-import dev.muster.api.ShownText;
+import dev.muster.dial.HttpProxy;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.session.GroupRoles;
@@ -12,15 +12,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -32,7 +31,6 @@ import java.util.function.Supplier;
 public final class OpenId {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final int STATE_BYTES = 16;
-    private static final int LONGEST_NAME = 64;
 
     /** Anyone can start a login, so the load on this manager and on the provider must be limited. */
     private static final int AT_ONCE = 8;
@@ -45,10 +43,18 @@ public final class OpenId {
      * @param issuer the provider's address, as it appears in its tokens
      * @param client the dashboard's client id
      * @param secret the client secret; absent if there is none
-     * @param claim the claim that holds a person's groups
+     * @param scopes the scopes to ask for; empty: the usual ones
+     * @param claim the claim that holds a person's groups, or a path to it
+     * @param proxies the proxy for an address; throws {@link IllegalArgumentException} if it cannot be used
      */
     public record Settings(
-            URI issuer, String client, Optional<Supplier<String>> secret, String claim, GroupRoles roles) {}
+            URI issuer,
+            String client,
+            Optional<Supplier<String>> secret,
+            List<String> scopes,
+            String claim,
+            GroupRoles roles,
+            Function<URI, Optional<HttpProxy>> proxies) {}
 
     /** A person whom the provider has authenticated. */
     public record Person(String name, UserRole role) {}
@@ -119,34 +125,13 @@ public final class OpenId {
             ProviderCalls.Addresses addresses = provider.discover();
             ProviderCalls.Tokens tokens = provider.redeem(addresses, code, arrival(site), verifier(state));
             var check = new TokenCheck(settings, nonce(state), clock.instant());
-            Map<String, Object> claims = check.claims(tokens.identity(), provider.keys(addresses));
-            if (!claims.containsKey(settings.claim()) && addresses.person().isPresent()) {
-                claims = provider.person(addresses, tokens.access(), String.valueOf(claims.get("sub")));
+            var claims =
+                    new PersonClaims(check.claims(tokens.identity(), () -> provider.keys(addresses)), settings.claim());
+            if (claims.isIncomplete() && addresses.person().isPresent()) {
+                claims = claims.with(provider.person(addresses, tokens.access(), claims.subject()));
             }
-            return person(claims);
+            return claims.person(settings.roles());
         });
-    }
-
-    private Person person(Map<String, Object> claims) {
-        String name = ShownText.line(List.of("preferred_username", "email", "sub").stream()
-                .map(claims::get)
-                .filter(String.class::isInstance)
-                .map(String.class::cast)
-                .filter(text -> !text.isBlank())
-                .findFirst()
-                .orElse("somebody"));
-        List<String> groups = new ArrayList<>();
-        switch (claims.get(settings.claim())) {
-            case Collection<?> many -> many.forEach(one -> groups.add(String.valueOf(one)));
-            case String one -> groups.add(one);
-            case null, default -> {}
-        }
-        String shown = name.substring(0, Math.min(name.length(), LONGEST_NAME));
-        return settings.roles()
-                .of(groups)
-                .map(role -> new Person("oidc:" + shown, role))
-                .orElseThrow(() -> new HttpFailure(
-                        403, shown + " is in no group that has a role here (musterd --dashboard-group)"));
     }
 
     /** Requires that a manager of this cluster created the state recently. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.dial.HttpDialer;
+import dev.muster.dial.HttpProxy;
 import dev.muster.http.HttpFailure;
 import java.io.IOException;
 import java.net.ProxySelector;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The requests to an OpenID Connect provider. Nothing is cached: logins are rare, and a replaced key of the provider is
@@ -70,14 +72,26 @@ final class ProviderCalls {
             throw broken("it calls itself " + told.path("issuer").asText() + ": give exactly that to --dashboard-oidc");
         }
         List<String> methods = texts(told.path("token_endpoint_auth_methods_supported"));
-        boolean groups = texts(told.path("scopes_supported")).contains("groups");
+        TokenCheck.unusable(texts(told.path("id_token_signing_alg_values_supported")))
+                .ifPresent(why -> {
+                    throw broken(why);
+                });
         return new Addresses(
                 address(told, "authorization_endpoint").orElseThrow(() -> lacks("authorization_endpoint")),
                 address(told, "token_endpoint").orElseThrow(() -> lacks("token_endpoint")),
                 address(told, "jwks_uri").orElseThrow(() -> lacks("jwks_uri")),
                 address(told, "userinfo_endpoint"),
-                groups ? "openid profile email groups" : "openid profile email",
+                scope(texts(told.path("scopes_supported"))),
                 !methods.isEmpty() && !methods.contains("client_secret_basic"));
+    }
+
+    /** Dex sends groups only for their scope, and other providers refuse a scope that they do not know. */
+    private String scope(List<String> supported) {
+        List<String> usual =
+                supported.contains("groups") ? List.of("profile", "email", "groups") : List.of("profile", "email");
+        return Stream.concat(Stream.of("openid"), (settings.scopes().isEmpty() ? usual : settings.scopes()).stream())
+                .distinct()
+                .collect(Collectors.joining(" "));
     }
 
     private static List<String> texts(JsonNode list) {
@@ -113,6 +127,8 @@ final class ProviderCalls {
             if (addresses.byForm()) {
                 form.put("client_secret", secret.get());
             } else {
+                // Okta refuses a request that names the client twice.
+                form.remove("client_id");
                 String pair = encoded(settings.client()) + ":" + encoded(secret.get());
                 request.header(
                         "Authorization",
@@ -160,16 +176,30 @@ final class ProviderCalls {
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
-        try (var client = HttpDialer.withHostAuthorities(TIMEOUT, ProxySelector.getDefault())) {
+        URI address = request.build().uri();
+        Optional<HttpProxy> proxy = proxyTo(address);
+        proxy.ifPresent(one -> one.authorize(request));
+        var selector = proxy.map(one -> ProxySelector.of(one.address())).orElseGet(ProxySelector::getDefault);
+        try (var client = HttpDialer.withHostAuthorities(TIMEOUT, selector)) {
             return client.send(
-                    request.build().uri(),
+                    address,
                     request.timeout(TIMEOUT).header("Accept", "application/json"),
                     BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_BYTES));
         } catch (IOException e) {
-            throw broken(e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
+            throw broken((e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage())
+                    + proxy.map(one -> " (through the proxy " + one + "; musterd --no-proxy names exceptions)")
+                            .orElse(""));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw broken("interrupted");
+        }
+    }
+
+    private Optional<HttpProxy> proxyTo(URI address) {
+        try {
+            return settings.proxies().apply(address);
+        } catch (IllegalArgumentException e) {
+            throw broken(String.valueOf(e.getMessage()));
         }
     }
 

@@ -8,15 +8,20 @@ import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import dev.muster.api.ShownText;
 import dev.muster.http.HttpFailure;
 import java.text.ParseException;
 import java.time.Instant;
 import java.util.Date;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Validates the token of a login (OpenID Connect Core 1.0, section 3.1.3.7): it must be signed by the provider, issued
@@ -53,12 +58,17 @@ final class TokenCheck {
      * @param keys the provider's keys, as a JWK set
      * @throws HttpFailure if it cannot be trusted
      */
-    Map<String, Object> claims(String token, String keys) {
+    Map<String, Object> claims(String token, Supplier<String> keys) {
         var processor = new DefaultJWTProcessor<SecurityContext>();
         processor.setJWTClaimsSetVerifier(new Verifier());
         try {
+            var unusable = unusable(
+                    List.of(JWTParser.parse(token).getHeader().getAlgorithm().getName()));
+            if (unusable.isPresent()) {
+                throw new HttpFailure(502, "The identity provider's answer cannot be trusted: " + unusable.get());
+            }
             processor.setJWSKeySelector(
-                    new JWSVerificationKeySelector<>(SIGNATURES, new ImmutableJWKSet<>(JWKSet.parse(keys))));
+                    new JWSVerificationKeySelector<>(SIGNATURES, new ImmutableJWKSet<>(JWKSet.parse(keys.get()))));
             JWTClaimsSet claims = processor.process(token, null);
             // A token may have several audiences. Then it names the client that it was issued to.
             Object holder = claims.getClaim("azp");
@@ -71,6 +81,16 @@ final class TokenCheck {
         } catch (BadJOSEException | JOSEException | ParseException e) {
             throw refused(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** What to set at a provider that signs with none but these algorithms; empty if one of them can be used. */
+    static Optional<String> unusable(List<String> algorithms) {
+        return algorithms.isEmpty()
+                        || algorithms.stream().map(JWSAlgorithm::parse).anyMatch(SIGNATURES::contains)
+                ? Optional.empty()
+                : Optional.of("it protects its tokens with " + ShownText.line(String.join(", ", algorithms))
+                        + ". At the provider, choose an RSA or ECDSA signing key for this client (RS256, PS256 or"
+                        + " ES256), and no encryption");
     }
 
     private HttpFailure refused(String why) {

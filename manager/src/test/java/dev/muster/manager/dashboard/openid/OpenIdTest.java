@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import dev.muster.dial.HttpProxy;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.openid.OpenId.Person;
 import dev.muster.manager.dashboard.session.GroupRoles;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -31,7 +33,9 @@ class OpenIdTest {
 
     private final Provider provider = new Provider(START);
     private Instant now = START;
-    private final OpenId manager = manager("operator");
+    private List<String> scopes = List.of();
+    private Optional<HttpProxy> proxy = Optional.empty();
+    private OpenId manager = manager("operator");
 
     @AfterEach
     void end() {
@@ -39,13 +43,19 @@ class OpenIdTest {
     }
 
     private OpenId manager(String role) {
+        return manager("groups", "ops=" + role);
+    }
+
+    private OpenId manager(String claim, String group) {
         return new OpenId(
                 new OpenId.Settings(
                         provider.issuer(),
                         Provider.CLIENT,
                         Optional.of(() -> Provider.SECRET),
-                        "groups",
-                        GroupRoles.parse(List.of("ops=" + role))),
+                        scopes,
+                        claim,
+                        GroupRoles.parse(List.of(group)),
+                        _ -> proxy),
                 OpenIdTest::seal,
                 new SecureRandom(),
                 () -> now);
@@ -139,7 +149,7 @@ class OpenIdTest {
 
     @Test
     void groupsThatTheTokenDoesNotHaveAreAskedFor() {
-        provider.claims = token -> token.claim("groups", null);
+        provider.claims = token -> token.claim("groups", null).claim("preferred_username", null);
         provider.person = Map.of("sub", "4711", "email", "ann@example.com", "groups", "ops");
         assertThat(signIn()).isEqualTo(new Person("oidc:ann@example.com", UserRole.OPERATOR));
         provider.person = Map.of("sub", "somebody else", "groups", "ops");
@@ -152,8 +162,10 @@ class OpenIdTest {
                 URI.create("http://sso.example.com"),
                 Provider.CLIENT,
                 Optional.empty(),
+                scopes,
                 "groups",
-                GroupRoles.parse(List.of("*=viewer")));
+                GroupRoles.parse(List.of("*=viewer")),
+                _ -> proxy);
         assertThatThrownBy(() -> new OpenId(settings, OpenIdTest::seal, new SecureRandom(), () -> now))
                 .hasMessageContaining("https://");
     }
@@ -163,5 +175,65 @@ class OpenIdTest {
         provider.close();
         assertThatThrownBy(() -> manager.begin(SITE))
                 .hasMessageContaining("The identity provider " + provider.issuer() + " cannot be used now");
+    }
+
+    @Test
+    void anAddressGivesARoleOnlyIfItIsVerified() {
+        manager = manager("email", "ann@example.com=admin");
+        provider.claims = token -> token.claim("email", "ann@example.com").claim("email_verified", false);
+        isRefused("email_verified");
+        provider.claims = token -> token.claim("email", "ann@example.com");
+        isRefused("email_verified");
+
+        provider.person = Map.of("sub", "4711", "email", "ann@example.com", "email_verified", "true");
+        assertThat(signIn().role()).isEqualTo(UserRole.ADMIN);
+        provider.claims = token -> token.claim("email_verified", true);
+        provider.person = Map.of("sub", "4711", "email", "ann@example.com");
+        isRefused("email_verified");
+        provider.claims = token -> token.claim("email", "ann@example.com").claim("email_verified", true);
+        assertThat(signIn().role()).isEqualTo(UserRole.ADMIN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"realm_access.roles", "resource_access.my.app.roles", "https://example.com/roles"})
+    void theClaimMayBeAPath(String path) {
+        var roles = Map.of("roles", List.of("lead"));
+        provider.claims = token -> token.claim("realm_access", roles)
+                .claim("resource_access", Map.of("my.app", roles))
+                .claim("https://example.com/roles", "lead");
+        manager = manager(path, "lead=admin");
+
+        assertThat(signIn().role()).isEqualTo(UserRole.ADMIN);
+    }
+
+    @Test
+    void groupsThatWereTooManyToSendAreExplained() {
+        provider.claims = token -> token.claim("groups", null).claim("_claim_names", Map.of("groups", "src1"));
+        isRefused("application roles");
+    }
+
+    @Test
+    void theScopesCanBeChosen() {
+        assertThat(manager.begin(SITE)).contains("&scope=openid+profile+email+groups&");
+        scopes = List.of("roles", "openid");
+        assertThat(manager("admin").begin(SITE)).contains("&scope=openid+roles&");
+    }
+
+    @Test
+    void aSignatureThatCannotBeCheckedIsExplained() {
+        provider.signsWithPublicKey = true;
+        isRefused("with HS256. At the provider, choose an RSA or ECDSA signing key");
+        provider.algorithms = List.of("EdDSA");
+        assertThatThrownBy(() -> manager.begin(SITE)).hasMessageContaining("with EdDSA. At the provider, choose");
+    }
+
+    @Test
+    void theProviderIsReachedThroughTheProxy() {
+        var address = InetSocketAddress.createUnresolved(
+                provider.issuer().getHost(), provider.issuer().getPort());
+        proxy = Optional.of(new HttpProxy(address, "u:p"));
+
+        assertThat(signIn().name()).isEqualTo("oidc:ann");
+        assertThat(provider.proxyLogin).contains("Basic dTpw");
     }
 }

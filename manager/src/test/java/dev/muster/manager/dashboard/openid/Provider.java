@@ -51,7 +51,11 @@ final class Provider implements AutoCloseable {
 
     Optional<ECKey> otherKey = Optional.empty();
     boolean signsWithPublicKey;
-    Map<String, Object> person = Map.of();
+    Map<String, Object> person = Map.of("sub", "4711");
+    List<String> algorithms = List.of("ES256");
+
+    /** The login of the last request for the description, which this server also answers as its own proxy. */
+    volatile Optional<String> proxyLogin = Optional.empty();
 
     Provider(Instant now) {
         this.now = now;
@@ -60,7 +64,11 @@ final class Provider implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        http.createContext("/.well-known/openid-configuration", exchange -> answer(exchange, 200, description()));
+        http.createContext("/.well-known/openid-configuration", exchange -> {
+            proxyLogin = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Proxy-Authorization"))
+                    .filter(_ -> exchange.getRequestURI().isAbsolute());
+            answer(exchange, 200, description());
+        });
         http.createContext("/keys", exchange -> answer(exchange, 200, new JWKSet(key.toPublicJWK()).toJSONObject()));
         http.createContext("/person", exchange -> answer(exchange, 200, person));
         http.createContext("/token", this::redeem);
@@ -86,6 +94,7 @@ final class Provider implements AutoCloseable {
                 "token_endpoint", issuer() + "/token",
                 "jwks_uri", issuer() + "/keys",
                 "userinfo_endpoint", issuer() + "/person",
+                "id_token_signing_alg_values_supported", algorithms,
                 "scopes_supported", List.of("openid", "groups"));
     }
 
@@ -117,6 +126,7 @@ final class Provider implements AutoCloseable {
                 .encodeToString((CLIENT + ":" + SECRET.replace(' ', '+')).getBytes(StandardCharsets.UTF_8));
         Map<String, String> login = logins.remove(form.getOrDefault("code", ""));
         boolean right = login != null
+                && !form.containsKey("client_id") // As at Okta.
                 && ("Basic " + pair).equals(exchange.getRequestHeaders().getFirst("Authorization"))
                 && login.get("redirect_uri").equals(form.get("redirect_uri"))
                 && login.get("code_challenge").equals(challenge(form.get("code_verifier")));
