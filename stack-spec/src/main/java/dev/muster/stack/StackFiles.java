@@ -89,7 +89,7 @@ public record StackFiles(
         String yaml = YamlWriter.write(KeyOrder.arrange(merged.get().without("name")));
         if (interpolate) {
             merged.map(stack -> stack.without("name"))
-                    .flatMap(Interpolation::readsAsTemplate)
+                    .flatMap(stack -> Interpolation.readsAsTemplate(stack, options.dialect()))
                     .ifPresent(text -> surroundings
                             .warnings()
                             .add(text.at() + ": the output has a single $ here, and a deployment of it would fill in"
@@ -128,7 +128,7 @@ public record StackFiles(
                 directory, Variables.of(environment), options.dialect(), files, new Problems(), new ArrayList<>());
         Variables own = surroundings.variables();
         if (!options.envFiles().isEmpty()) {
-            return surroundings.in(directory, own.with(options.envFiles(), files, surroundings.problems()));
+            return surroundings.in(directory, own.with(options.envFiles(), surroundings));
         }
         return options.dialect() == Dialect.COMPOSE
                 ? surroundings.in(directory, own.beside(directory, surroundings))
@@ -154,7 +154,7 @@ public record StackFiles(
             surroundings.warnings().add(path + " sets " + String.join(", ", read));
         }
         if (options.dialect() == Dialect.SWARM) {
-            Variables other = Variables.of(environment).with(List.of(path), files, new Problems());
+            Variables other = Variables.of(environment).with(List.of(path), files, new Problems(), new Problems());
             other.used(surroundings.variables().names());
             if (!other.ofFiles().isEmpty()) {
                 surroundings

@@ -229,12 +229,12 @@ class ComposeFilesTest {
 
     @Test
     void mistakesInTheFileBesideKeepNoStackFromStarting() {
-        var stack = Stacks.service("hostname: $A").file("/stack/.env", "some text\nA=1\nB=$$$\n");
+        var stack = Stacks.service("hostname: $A").file("/stack/.env", "some text\nA=1\nB=${\n");
         assertThat(container(stack).getHostname()).isEqualTo("1");
         assertThat(stack.parsed().warnings())
                 .containsExactly(
                         "/stack/.env:1:1: this line sets no variable (expected NAME=VALUE)",
-                        "/stack/.env:3:3: invalid interpolation format: \"$$$\" (put single quotes around the value)",
+                        "/stack/.env:3:1: invalid interpolation format in B's value (to keep a $, put single quotes around the value)",
                         "/stack/.env sets A");
         assertThat(Stacks.service("hostname: $A").envFiles("/gone").problems())
                 .isEqualTo("/gone: open /gone: no such file or directory");

@@ -3,6 +3,7 @@ package dev.muster.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,7 +63,7 @@ class ComposeHabitsTest {
 
     @Test
     void anEnvFileMayBeOptional() {
-        var stack = Stacks.service("env_file: [{path: a.env}, {path: gone.env, required: false}]")
+        var stack = Stacks.service("env_file: [{path: a.env, format: raw}, {path: gone.env, required: false}]")
                 .file("/stack/a.env", "A=1\n");
         assertThat(stack.web().getTask().getContainer().getEnvList()).containsExactly("A=1");
         assertThat(stack.config()).contains("    env_file:\n      - a.env\n").doesNotContain("gone");
@@ -121,5 +122,39 @@ class ComposeHabitsTest {
                             .warnings())
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "600, 01130",
+        "400, 0620",
+        "644, 01204",
+        "500, 0764",
+        "1777, 03361",
+        "0600,",
+        "'\"600\"',",
+        "420,",
+        "256,",
+        "288,",
+        "1023,"
+    })
+    void warnsOfAModeWithoutItsZero(String written, @Nullable String read) {
+        String file = "services: {a: {image: x, secrets: [{source: s, mode: M}], volumes: [{type: tmpfs, target: /t,"
+                + " tmpfs: {mode: M}}]}}\nsecrets: {s: {external: true}}";
+        assertThat(Stacks.of(file.replace("M", written)).parsed().warnings())
+                .hasSize(read == null ? 0 : 2)
+                .allMatch(warning -> warning.endsWith("which makes it " + read + " (write 0" + written + ")"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
+        environment: [A=1, A=2, A=1] | environment: [A=1]
+        ports: ["80:80", "80:80", "80:80/tcp", {published: 80, target: 80}] | ports: ["80:80"]
+        volumes: [/a:/a, /a:/a], cap_add: [KILL, KILL] | volumes: [/a:/a], cap_add: [KILL]
+        volumes: [{type: tmpfs, target: /t, tmpfs: {mode: "1777"}}] | volumes: [{type: tmpfs, target: /t, tmpfs: {mode: 01777}}]
+        entrypoint: [], command: sh | entrypoint: [""], command: sh
+        """)
+    void meansTheSame(String habit, String plain) {
+        assertThat(Stacks.service(habit).web()).isEqualTo(Stacks.service(plain).web());
     }
 }

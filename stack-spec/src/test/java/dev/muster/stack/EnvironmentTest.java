@@ -2,6 +2,7 @@ package dev.muster.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,13 +35,15 @@ class EnvironmentTest {
         $SET-x            => set-x
         $UNSET:-d} e      => d} e
         ${SET:?m}         => set
+        ^a$               => ^a$
+        ($|/) $? $1 $SET  => ($|/) $? $1 set
         """)
     void replacesVariables(String template, String expected) {
-        var web = Stacks.service("hostname: '" + template + "'")
+        var web = Stacks.service("labels: {l: '" + template + "'}")
                 .with("SET", "set")
                 .with("EMPTY", "")
                 .web();
-        assertThat(web.getTask().getContainer().getHostname()).isEqualTo(expected);
+        assertThat(web.getTask().getContainer().getLabelsOrThrow("l")).isEqualTo(expected);
     }
 
     @Test
@@ -99,5 +102,78 @@ class EnvironmentTest {
             /stack/a.env:2:1: variable 'B C' contains whitespaces
             /stack/a.env:3:1: no variable name on line '=x'\
             """);
+    }
+
+    private static final String ENV_FILE = """
+        PW=abc
+        TZ=Europe/Berlin # my zone
+        URL=db://u:${PW}@db
+        END=x\s
+        COLOR=#fff
+        """;
+
+    private static List<String> environment(Stacks stack) {
+        return stack.web().getTask().getContainer().getEnvList();
+    }
+
+    @Test
+    void theLongFormReadsAnEnvFileAsComposeDoes() {
+        var stack = Stacks.service("env_file: [{path: a.env}]")
+                .file("/stack/a.env", ENV_FILE + "export A=1\nB = 2\nKEY=\"one\r\ntwo\"\nQ='it\\'s'\nEMPTY=\nGAP=a$b\n")
+                .with("EMPTY", "caller");
+        assertThat(environment(stack))
+                .containsExactly(
+                        "A=1",
+                        "B=2",
+                        "COLOR=#fff",
+                        "EMPTY=",
+                        "END=x",
+                        "GAP=a",
+                        "KEY=one\ntwo",
+                        "PW=abc",
+                        "Q=it's",
+                        "TZ=Europe/Berlin",
+                        "URL=db://u:abc@db");
+        assertThat(stack.parsed().warnings())
+                .containsExactly("/stack/a.env:12:1: GAP's value has a variable that is not set: its place stays empty"
+                        + " (to keep a $, put single quotes around the value)");
+    }
+
+    @Test
+    void theShortFormWarnsWhereComposeReadsAnotherValue() {
+        var stack = Stacks.service("env_file: a.env").file("/stack/a.env", ENV_FILE);
+        var raw = Stacks.service("env_file: [{path: a.env, format: raw}]").file("/stack/a.env", ENV_FILE);
+        assertThat(environment(stack))
+                .containsExactly("COLOR=#fff", "END=x ", "PW=abc", "TZ=Europe/Berlin # my zone", "URL=db://u:${PW}@db")
+                .isEqualTo(environment(raw));
+        assertThat(stack.parsed().warnings())
+                .map(warning -> warning.substring(0, warning.indexOf(", unlike in Compose (write env_file")))
+                .containsExactly(
+                        "/stack/a.env:2:1: TZ's value is all of the line after =, with the comment",
+                        "/stack/a.env:3:1: URL's value is all of the line after =, with each $ as text",
+                        "/stack/a.env:4:1: END's value is all of the line after =, with its blanks");
+        assertThat(raw.parsed().warnings()).isEmpty();
+    }
+
+    @Test
+    void aFileThatOnlyComposeCanReadHasItsReading() {
+        var stack = Stacks.service("env_file: a.env").file("/stack/a.env", "A='1'\nexport B=2\n");
+        assertThat(environment(stack)).containsExactly("A=1", "B=2");
+        assertThat(stack.parsed().warnings())
+                .singleElement()
+                .asString()
+                .startsWith("/stack/a.env:2:1: only Compose has");
+        assertThat(stack.strict().problems()).contains("variable 'export B' contains whitespaces (write B=2)");
+    }
+
+    @Test
+    void variablesAndLabelsKeepTheirDigits() {
+        var stack = Stacks.service("environment: {VER: 1.10, PIN: 0123, TEL: +4912345, N: 7}, labels: {v: 1.0}");
+        assertThat(environment(stack)).containsExactly("N=7", "PIN=0123", "TEL=+4912345", "VER=1.10");
+        assertThat(stack.web().getTask().getContainer().getLabelsMap()).containsEntry("v", "1.0");
+        assertThat(environment(stack.strict())).containsExactly("N=7", "PIN=83", "TEL=4912345", "VER=1.1");
+        assertThat(stack.parsed().warnings())
+                .hasSize(4)
+                .allMatch(warning -> warning.endsWith("(put quotes around it)"));
     }
 }

@@ -140,8 +140,8 @@ class StackConfigTest {
         assertThat(rendered.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("f1.yml:1:48: the output has a single $ here");
-        assertThat(Stacks.of("services: {a: {image: b}}\nvolumes: {v: {labels: {price: $$5}}}")
+                .startsWith("f1.yml:1:53: the output has a single $ here");
+        assertThat(Stacks.of("services: {a: {image: b}}\nvolumes: {v: {labels: {price: $$a}}}")
                         .rendered(true)
                         .warnings())
                 .anyMatch(warning -> warning.startsWith("f1.yml:2:31: the output has a single $ here"));

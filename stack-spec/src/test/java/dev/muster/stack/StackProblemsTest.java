@@ -49,7 +49,6 @@ class StackProblemsTest {
         ports: 80           => f1.yml:1:39: services.web.ports must be a list (found an integer)
         ports: [a]          => f1.yml:1:40: services.web.ports.0 Does not match format 'ports' (invalid containerPort: a (a port is a number from 1 to 65535); expected [PUBLISHED:]TARGET[/PROTOCOL] such as "8080:80/tcp")
         ports: ["[::1]::80"] => f1.yml:1:40: service web: a port cannot be published on ::1: name one IPv4 address, such as 127.0.0.1, or one IPv6 address other than ::1 and fe80::/10
-        ports: ["80", "80"] => f1.yml:1:46: services.web.ports array items[0,1] must be unique
         ports: [{target: x}] => f1.yml:1:49: services.web.ports.0.target must be an integer (found a string)
         ports: [{published: 80}] => f1.yml:1:40: service web: a port needs a target
         ports: [{target: 80, mode: x}] => f1.yml:1:59: service web: unknown port mode: x (expected ingress or host)
@@ -79,7 +78,7 @@ class StackProblemsTest {
         restart: "always:3" => f1.yml:1:41: service web: invalid restart policy: maximum retry count can only be used with 'on-failure'
         credential_spec: {file: a, registry: b} => f1.yml:1:49: service web: invalid credential spec: cannot specify both file and registry
         user: "${"          => f1.yml:1:38: invalid interpolation format for services.web.user: "${"; you may need to escape any $ with another $
-        user: "${X:?say it}" => f1.yml:1:38: invalid interpolation format for services.web.user: "required variable X is missing a value: say it"; you may need to escape any $ with another $
+        user: "${X:?say it}" => f1.yml:1:38: error while interpolating services.web.user: required variable X is missing a value: say it
         tty: "${X}"         => f1.yml:1:37: error while interpolating services.web.tty: failed to cast to expected type: invalid boolean:  (X is not set)
         command: ["${1}"]   => f1.yml:1:42: invalid interpolation format for services.web.command.[]: "${1}"; you may need to escape any $ with another $
         """)

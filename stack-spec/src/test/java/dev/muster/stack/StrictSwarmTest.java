@@ -28,6 +28,8 @@ class StrictSwarmTest {
         profiles: [a]       => f1.yml:1:32: services.web Additional property profiles is not allowed (stack files have no profiles)
         extends: a          => f1.yml:1:32: compose file contains unsupported options: services.web.extends
         group_add: [a]      => f1.yml:1:32: services.web Additional property group_add is not allowed (it works without --strict-swarm)
+        ports: ["80", "80"] => f1.yml:1:46: services.web.ports array items[0,1] must be unique
+        user: "^a$"         => f1.yml:1:38: invalid interpolation format for services.web.user: "^a$"
         hostname: 3         => f1.yml:1:42: services.web.hostname must be a string (found an integer: put quotes around 3)
         labels: {a: true}   => f1.yml:1:44: services.web.labels.a must be a string, number or null (found a boolean: put quotes around true)
         command: 3          => f1.yml:1:41: services.web.command must be a string

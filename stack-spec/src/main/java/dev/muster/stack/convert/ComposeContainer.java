@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Settings of a service that Docker's {@code stack deploy} ignores, but Muster's nodes support: devices, privileges,
- * and the size of {@code /dev/shm}.
+ * an empty entrypoint, and the size of {@code /dev/shm}.
  */
 final class ComposeContainer {
 
@@ -33,6 +33,12 @@ final class ComposeContainer {
 
     void put(String name, Value.Mapping service, ContainerSpec.Builder container) {
         container.setPrivileged(service.flag("privileged"));
+        if (service.find("entrypoint").isPresent()
+                && container.getCommandCount() == 0
+                && container.getArgsCount() > 0) {
+            // An empty entrypoint removes that of the image. Without a command, nothing would be left to run.
+            container.addCommand("");
+        }
         service.items("devices").forEach(device -> device((Value.Scalar) device, container));
         for (Value option : service.items("security_opt")) {
             security(name, (Value.Scalar) option, container);

@@ -9,7 +9,7 @@ import org.yaml.snakeyaml.reader.StreamReader;
  * use them for spaces, quotes and dashes. They are valid in texts and stay there. They often explain a problem, and at
  * the ends of a text they get a warning.
  */
-final class Lookalikes {
+public final class Lookalikes {
 
     private static final String SPACES =
             "\u00A0\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200A\u202F\u205F\u3000";
@@ -80,7 +80,7 @@ final class Lookalikes {
     }
 
     /** A character at the beginning or the end of a text without quotes that is probably there by mistake. */
-    static Optional<String> atTheEnds(String value) {
+    public static Optional<String> atTheEnds(String value) {
         if (value.isEmpty()) {
             return Optional.empty();
         }

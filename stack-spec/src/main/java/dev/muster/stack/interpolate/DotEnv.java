@@ -1,18 +1,22 @@
 package dev.muster.stack.interpolate;
 
 import dev.muster.stack.document.Dialect;
+import dev.muster.stack.document.EnvLines;
+import dev.muster.stack.document.Lookalikes;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.SourceText;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a file {@code .env} as Compose does: {@code NAME=VALUE} with optional quotes, comments and variables. Unlike a
- * service's {@code env_file}, it is for the stack file, not for containers.
+ * Reads an env file as Compose does: {@code NAME=VALUE} with optional quotes, comments and variables. Values may be
+ * passwords, so no message has them.
  */
 public final class DotEnv {
 
@@ -26,7 +30,8 @@ public final class DotEnv {
     private final String text;
     private final Map<String, String> environment;
     private final Problems problems;
-    private final Map<String, String> variables = new LinkedHashMap<>();
+    private final Problems warnings;
+    private final List<EnvLines.Variable> variables = new ArrayList<>();
 
     /** The file's variables so far, plus those of the environment, which take precedence. */
     private final Map<String, String> known;
@@ -34,21 +39,28 @@ public final class DotEnv {
     private int at;
     private int mistakes;
 
-    private DotEnv(String file, String text, Map<String, String> environment, Problems problems) {
+    /** The line of the index up to which lines are counted. */
+    private int line = 1;
+
+    private int counted;
+
+    private DotEnv(String file, String text, Map<String, String> environment, Problems problems, Problems warnings) {
         this.file = file;
         this.text = text;
         this.environment = environment;
         this.problems = problems;
+        this.warnings = warnings;
         this.known = new HashMap<>(environment);
     }
 
     /**
-     * The variables that the file sets. A variable used in a value is looked up in the environment first, then in the
+     * The variables in their order. A variable used in a value is looked up in the environment first, then in the
      * earlier lines of the file.
      */
-    public static Map<String, String> read(
-            String file, byte[] bytes, Map<String, String> environment, Problems problems) {
-        var reading = new DotEnv(file, SourceText.decode(file, bytes, problems).orElse(""), environment, problems);
+    public static List<EnvLines.Variable> read(
+            String file, byte[] bytes, Map<String, String> environment, Problems problems, Problems warnings) {
+        var reading =
+                new DotEnv(file, SourceText.decode(file, bytes, problems).orElse(""), environment, problems, warnings);
         reading.read();
         return reading.variables;
     }
@@ -56,21 +68,32 @@ public final class DotEnv {
     private void read() {
         Matcher name = NAME.matcher(text);
         while (mistakes < MOST_MISTAKES && skipBlanks()) {
+            countLines();
             if (!name.region(at, text.length()).lookingAt()) {
-                mistake(at, "this line sets no variable", "expected NAME=VALUE");
+                mistake("this line sets no variable", "expected NAME=VALUE");
                 at = endOfLine();
                 continue;
             }
             at = name.end();
-            // A bare name refers to the caller's variable, which is already known.
-            if (name.group(2) != null) {
-                String value = value(at);
-                variables.put(name.group(1), value);
-                if (!environment.containsKey(name.group(1))) {
-                    known.put(name.group(1), value);
-                }
+            String key = name.group(1);
+            Optional<String> value = name.group(2) == null ? Optional.empty() : Optional.of(value(key));
+            variables.add(new EnvLines.Variable(position(), key, value));
+            if (value.isPresent()) {
+                Lookalikes.atTheEnds(value.get())
+                        .ifPresent(what -> warnings.add(position(), key + "'s value has " + what));
+                known.put(key, environment.getOrDefault(key, value.get()));
             }
         }
+    }
+
+    private void countLines() {
+        line += Position.after(file, text.substring(counted, at)).line() - 1;
+        counted = at;
+    }
+
+    /** The line on which the present variable begins. */
+    private Position position() {
+        return new Position(file, line, 1);
     }
 
     /** False at the end of the text. */
@@ -95,22 +118,31 @@ public final class DotEnv {
         return end;
     }
 
-    private String value(int start) {
+    private String value(String name) {
+        int start = at;
         char quote = start < text.length() ? text.charAt(start) : '\n';
         int close = quote == '\'' || quote == '"' ? closing(quote) : -1;
         if (close > 0) {
             at = close + 1;
-            String content = text.substring(start + 1, close);
-            return quote == '"' ? filled(unescaped(content), start) : content;
+            String content = text.substring(start + 1, close).replace("\r\n", "\n");
+            if (at < text.length() && text.charAt(at) != '#' && !Character.isWhitespace(text.charAt(at))) {
+                warnings.add(
+                        position(),
+                        name + "'s value ends at its second quote",
+                        "write \\" + quote + " for a quote in it");
+                at = endOfLine();
+            }
+            return quote == '"' ? filled(name, unescaped(content)) : content.replace("\\'", "'");
+        }
+        if (quote == '\'' || quote == '"') {
+            warnings.add(position(), name + "'s value has no closing quote, so the opening one is part of it");
         }
         at = endOfLine();
-        String line = text.substring(start, at);
-        int end = 0;
-        while (end < line.length()
-                && !(line.charAt(end) == '#' && (end == 0 || Character.isWhitespace(line.charAt(end - 1))))) {
+        int end = start;
+        while (end < at && !(text.charAt(end) == '#' && Character.isWhitespace(text.charAt(end - 1)))) {
             end++;
         }
-        return filled(line.substring(0, end).strip(), start);
+        return filled(name, text.substring(start, end).strip());
     }
 
     /** The index of the quote that ends the value; -1 if there is none. */
@@ -119,7 +151,10 @@ public final class DotEnv {
             if (text.charAt(i) == quote) {
                 return i;
             }
-            if (text.charAt(i) == '\\' && quote == '"') {
+            // In single quotes, a path may end with a backslash.
+            boolean escapesQuote =
+                    text.startsWith("\\'", i) && i + 2 < text.length() && "\r\n".indexOf(text.charAt(i + 2)) < 0;
+            if (quote == '"' ? text.charAt(i) == '\\' : escapesQuote) {
                 i++;
             }
         }
@@ -148,18 +183,24 @@ public final class DotEnv {
         return result.toString();
     }
 
-    private void mistake(int where, String message, String hint) {
+    private void mistake(String message, String hint) {
         mistakes++;
-        problems.add(Position.after(file, text.substring(0, where)), message, hint);
+        problems.add(position(), message, hint);
     }
 
-    private String filled(String value, int start) {
-        return switch (Template.substitute(value, known, Dialect.COMPOSE)) {
-            case Template.Outcome.Text filled -> filled.text();
-            case Template.Outcome.Malformed(String what) -> {
-                mistake(start, "invalid interpolation format: \"" + what + "\"", "put single quotes around the value");
-                yield value;
+    private String filled(String name, String value) {
+        String hint = "to keep a $, put single quotes around the value";
+        switch (Template.substitute(value, known, Dialect.COMPOSE)) {
+            case Template.Outcome.Text filled -> {
+                if (filled.variables().containsValue(Template.Found.MISSING)) {
+                    warnings.add(
+                            position(), name + "'s value has a variable that is not set: its place stays empty", hint);
+                }
+                return filled.text();
             }
-        };
+            case Template.Outcome.Malformed _ -> mistake("invalid interpolation format in " + name + "'s value", hint);
+            case Template.Outcome.Required(String message) -> mistake(message, "");
+        }
+        return value;
     }
 }

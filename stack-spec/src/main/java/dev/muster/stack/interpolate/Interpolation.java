@@ -27,6 +27,7 @@ public final class Interpolation {
     private final Problems warnings;
     private final Set<String> names = new TreeSet<>();
     private final Set<String> warnedOf = new TreeSet<>();
+    private boolean missesRequired;
 
     public Interpolation(Map<String, String> environment, Dialect dialect, Problems problems, Problems warnings) {
         this.environment = environment;
@@ -54,24 +55,27 @@ public final class Interpolation {
 
     /** Whether a variable was not set and has no default. */
     public boolean missesAny() {
-        return !warnedOf.isEmpty();
+        return missesRequired || !warnedOf.isEmpty();
     }
 
     /**
      * The first text in which a second interpolation would fill in a variable, because {@code $$} in the document has
      * become {@code $}.
      */
-    public static Optional<Value.Scalar> readsAsTemplate(Value value) {
+    public static Optional<Value.Scalar> readsAsTemplate(Value value, Dialect dialect) {
         return switch (value) {
             case Value.Scalar scalar ->
-                Optional.of(scalar).filter(text -> text.isText() && Template.isOne(text.text()));
+                Optional.of(scalar)
+                        .filter(text -> text.isText()
+                                && !Template.substitute(text.text(), Map.of(), dialect)
+                                        .equals(new Template.Outcome.Text(text.text(), Map.of())));
             case Value.Sequence sequence ->
                 sequence.items().stream()
-                        .flatMap(item -> readsAsTemplate(item).stream())
+                        .flatMap(item -> readsAsTemplate(item, dialect).stream())
                         .findFirst();
             case Value.Mapping mapping ->
                 mapping.fields().values().stream()
-                        .flatMap(field -> readsAsTemplate(field.value()).stream())
+                        .flatMap(field -> readsAsTemplate(field.value(), dialect).stream())
                         .findFirst();
         };
     }
@@ -103,6 +107,11 @@ public final class Interpolation {
                         scalar.at(),
                         "invalid interpolation format for " + String.join(".", path) + ": \"" + what
                                 + "\"; you may need to escape any $ with another $");
+                yield scalar;
+            }
+            case Template.Outcome.Required(String message) -> {
+                missesRequired = true;
+                problems.add(scalar.at(), "error while interpolating " + String.join(".", path) + ": " + message);
                 yield scalar;
             }
             case Template.Outcome.Text(String text, Map<String, Template.Found> variables) -> {

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 /**
  * Replaces {@code $$}, {@code $NAME}, {@code ${NAME}}, and {@code ${NAME:-default}}, {@code ${NAME:?message}} and
  * {@code ${NAME:+other}}, which treat an empty variable as missing unless the colon is left out. The text after the
- * operator may itself contain variables.
+ * operator may itself contain variables. A {@code $} that begins none of these is text.
  *
- * <p>Stock stack files have no {@code +}, and a default there ends at the first closing brace. Their operators also
+ * <p>Stock stack files refuse such a {@code $}. They have no {@code +}, and a default there ends at the first closing brace. Their operators also
  * work without braces, and then consume the text up to a closing brace. Operators with a colon do so in both dialects,
  * since no other meaning is plausible.
  */
@@ -41,6 +41,9 @@ public final class Template {
 
         /** An invalid template; {@code what} is the invalid part. */
         record Malformed(String what) implements Outcome {}
+
+        /** A variable that {@code ${NAME:?message}} requires has no value. */
+        record Required(String message) implements Outcome {}
     }
 
     /** How a variable was resolved. */
@@ -52,7 +55,7 @@ public final class Template {
         MISSING
     }
 
-    static boolean isOne(String text) {
+    private static boolean isOne(String text) {
         return text.indexOf('$') >= 0;
     }
 
@@ -62,7 +65,7 @@ public final class Template {
         try {
             return new Outcome.Text(reading.fill(template), reading.variables);
         } catch (Wrong wrong) {
-            return new Outcome.Malformed(wrong.getMessage());
+            return wrong.outcome;
         }
     }
 
@@ -71,7 +74,7 @@ public final class Template {
             return template;
         }
         if (++depth > MOST_DEPTH) {
-            throw new Wrong("more than " + MOST_DEPTH + " levels of nested variables");
+            throw new Wrong(new Outcome.Malformed("more than " + MOST_DEPTH + " levels of nested variables"));
         }
         StringBuilder text = new StringBuilder();
         int[] closing = dialect == Dialect.COMPOSE ? closing(template) : new int[template.length()];
@@ -87,7 +90,12 @@ public final class Template {
             boolean braces = template.startsWith("${", dollar);
             int start = dollar + (braces ? 2 : 1);
             if (!name.region(start, template.length()).lookingAt()) {
-                throw new Wrong(template);
+                if (braces || dialect == Dialect.SWARM) {
+                    throw new Wrong(new Outcome.Malformed(template));
+                }
+                text.append('$');
+                from = start;
+                continue;
             }
             int end = name.end();
             String operator = operator(template, end, braces);
@@ -96,7 +104,7 @@ public final class Template {
                 close = template.length();
             }
             if (close < 0 || (braces && operator.isEmpty() && close != end)) {
-                throw new Wrong(template);
+                throw new Wrong(new Outcome.Malformed(template));
             }
             text.append(value(name.group(), operator, template.substring(end + operator.length(), close)));
             from = braces ? close + 1 : close;
@@ -147,16 +155,18 @@ public final class Template {
         }
         String filled = dialect == Dialect.COMPOSE ? fill(argument) : argument;
         if (operator.endsWith("?")) {
-            throw new Wrong(
-                    "required variable " + name + " is missing a value" + (filled.isEmpty() ? "" : ": " + filled));
+            throw new Wrong(new Outcome.Required(
+                    "required variable " + name + " is missing a value" + (filled.isEmpty() ? "" : ": " + filled)));
         }
         return filled;
     }
 
     /** Aborts the reading of an invalid template; never leaves this class. */
     private static final class Wrong extends RuntimeException {
-        private Wrong(String what) {
-            super(what);
+        private final transient Outcome outcome;
+
+        private Wrong(Outcome outcome) {
+            this.outcome = outcome;
         }
     }
 }

@@ -2,11 +2,11 @@ package dev.muster.stack.load;
 
 import dev.muster.stack.document.EnvLines;
 import dev.muster.stack.document.Position;
-import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +34,20 @@ final class EnvironmentLoader {
             Value.Mapping written = (Value.Mapping) file;
             Value.Scalar path = written.scalar("path").orElseThrow();
             boolean required = written.find("required").isEmpty() || written.flag("required");
-            if (read(path.text(), path.at(), required, variables)) {
-                names.add(path);
-            }
+            String absolute = surroundings.absolute(path.text());
+            bytes(absolute, path.at(), required).ifPresent(bytes -> {
+                var reading = EnvFileFormats.read(
+                        absolute, bytes, written.text("format"), known(service, variables), surroundings);
+                reading.variables().forEach(variable -> add(variable, reading.raw(), variables));
+                // The result has the short form, which would give the file the other reading.
+                if (reading.raw()) {
+                    names.add(path);
+                }
+            });
         }
-        Value.Mapping result = service.change("env_file", files -> new Value.Sequence(files.at(), names));
+        Value.Mapping result = names.isEmpty()
+                ? service.without("env_file")
+                : service.change("env_file", files -> new Value.Sequence(files.at(), names));
         service.mapping("environment")
                 .ifPresent(own -> own.fields().forEach((name, field) -> put(variables, name, field)));
         if (variables.isEmpty()) {
@@ -57,33 +66,49 @@ final class EnvironmentLoader {
         variables.put(name, new Value.Field(field.key(), value));
     }
 
-    /** False if an optional file does not exist. */
-    private boolean read(String path, Position at, boolean required, Map<String, Value.Field> variables) {
-        String absolute = surroundings.absolute(path);
-        byte[] bytes;
-        try {
-            bytes = surroundings.files().read(absolute, MOST_BYTES);
-        } catch (IOException failure) {
-            if (!required && failure instanceof NoSuchFileException) {
-                return false;
-            }
-            surroundings.problems().add(at, Surroundings.reason(absolute, failure));
-            return true;
+    /** What a value in an env file may use: the stack's variables first, then the service's, then earlier files'. */
+    private Map<String, String> known(Value.Mapping service, Map<String, Value.Field> earlier) {
+        Map<String, String> known = new HashMap<>();
+        for (var fields : List.of(
+                earlier,
+                service.mapping("environment").map(Value.Mapping::fields).orElse(Map.of()))) {
+            fields.forEach((name, field) -> {
+                if (field.value() instanceof Value.Scalar value && !value.isNull()) {
+                    known.put(name, value.text());
+                }
+            });
         }
-        if (bytes.length > MOST_BYTES) {
-            surroundings.problems().add(at, "env file " + absolute + " is larger than " + MOST_BYTES + " bytes");
-            return true;
-        }
-        var warnings = new Problems();
-        EnvLines.read(absolute, bytes, surroundings.problems(), warnings).forEach(variable -> add(variable, variables));
-        surroundings.warn(warnings);
-        return true;
+        known.putAll(surroundings.variables().all());
+        return known;
     }
 
-    private void add(EnvLines.Variable variable, Map<String, Value.Field> variables) {
+    /** Empty if the file cannot be read, which is a problem unless it is optional and does not exist. */
+    private Optional<byte[]> bytes(String path, Position at, boolean required) {
+        try {
+            byte[] bytes = surroundings.files().read(path, MOST_BYTES);
+            if (bytes.length <= MOST_BYTES) {
+                return Optional.of(bytes);
+            }
+            surroundings.problems().add(at, "env file " + path + " is larger than " + MOST_BYTES + " bytes");
+        } catch (IOException failure) {
+            if (required || !(failure instanceof NoSuchFileException)) {
+                surroundings.problems().add(at, Surroundings.reason(path, failure));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void add(EnvLines.Variable variable, boolean raw, Map<String, Value.Field> variables) {
         Position at = variable.at();
         variable.value()
                 .or(() -> surroundings.variables().named(variable.name()))
-                .ifPresent(value -> put(variables, variable.name(), new Value.Field(at, Value.Scalar.of(at, value))));
+                .ifPresent(value -> {
+                    var field = new Value.Field(at, Value.Scalar.of(at, value));
+                    if (raw) {
+                        put(variables, variable.name(), field);
+                    } else {
+                        variables.put(variable.name(), field);
+                    }
+                });
     }
 }

@@ -67,4 +67,11 @@ final class Forms {
         ((Value.Sequence) value).items().forEach(item -> change.apply(item).forEach(items::add));
         return new Value.Sequence(value.at(), items);
     }
+
+    /** The list without the items that repeat an earlier one. */
+    static Value.Sequence distinct(Value list, Function<Value, Object> identity) {
+        Map<Object, Value> items = new LinkedHashMap<>();
+        ((Value.Sequence) list).items().forEach(item -> items.putIfAbsent(identity.apply(item), item));
+        return new Value.Sequence(list.at(), List.copyOf(items.values()));
+    }
 }

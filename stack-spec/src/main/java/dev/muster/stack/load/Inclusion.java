@@ -85,8 +85,7 @@ final class Inclusion {
                                         .texts()
                                         .map(surroundings::absolute)
                                         .toList(),
-                                surroundings.files(),
-                                surroundings.problems())
+                                surroundings)
                 : surroundings.variables().beside(directory, surroundings);
     }
 

@@ -59,11 +59,25 @@ final class ServiceLoader {
                 .change("volumes", value -> Forms.each(value, volumes::load))
                 .change("shm_size", Forms::string)
                 .change("build", value -> build(value));
-        return service.change("stop_grace_period", ServiceLoader::duration)
+        service = service.change("stop_grace_period", ServiceLoader::duration)
                 .change("configs", value -> Forms.each(value, item -> Stream.of(fileReference(item))))
                 .change("secrets", value -> Forms.each(value, item -> Stream.of(fileReference(item))))
                 .change("devices", value -> Forms.each(value, item -> Stream.of(device(item))))
                 .change("deploy", value -> deployment((Value.Mapping) value, path + ".deploy"));
+        if (surroundings.dialect() == Dialect.SWARM) {
+            return service;
+        }
+        for (String key : List.of("volumes", "secrets", "configs")) {
+            service = service.change(key, items -> Forms.distinct(items, Value::bare));
+        }
+        return service.change("ports", ports -> Forms.distinct(ports, ServiceLoader::withDefaults));
+    }
+
+    private static Object withDefaults(Value value) {
+        Value.Mapping port = (Value.Mapping) value;
+        return port.with("mode", port.find("mode").orElse(Value.Scalar.of(port.at(), "ingress")))
+                .with("protocol", port.find("protocol").orElse(Value.Scalar.of(port.at(), "tcp")))
+                .bare();
     }
 
     private static Value.Mapping withoutNulls(Value.Mapping mapping) {
@@ -112,16 +126,20 @@ final class ServiceLoader {
         return result;
     }
 
-    /** Converts each env file to a mapping with a path. */
+    /** Converts each env file to a mapping with a path and a format; the format of the short form has no name. */
     private static Value envFiles(Value value) {
         List<Value> files = value instanceof Value.Sequence sequence ? sequence.items() : List.of(value);
         return new Value.Sequence(
                 value.at(),
                 files.stream()
-                        .map(file -> file instanceof Value.Scalar
+                        .<Value>map(file -> file instanceof Value.Scalar
                                 ? Value.Mapping.empty(file.at()).with("path", file)
-                                : file)
+                                : withFormat((Value.Mapping) file))
                         .toList());
+    }
+
+    private static Value.Mapping withFormat(Value.Mapping file) {
+        return file.with("format", file.find("format").orElse(Value.Scalar.of(file.at(), EnvFileFormats.COMPOSE)));
     }
 
     /** A mapping from names to conditions or null. For stock stack files, which have no conditions, a list of names. */

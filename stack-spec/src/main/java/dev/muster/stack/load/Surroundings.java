@@ -27,7 +27,11 @@ public record Surroundings(
     private static final int MOST_BYTES = 5 << 20;
 
     void warn(Problems noticed) {
-        noticed.all().forEach(warning -> warnings.add(warning.toString()));
+        // Several services may read the same file.
+        noticed.all().stream()
+                .map(Object::toString)
+                .filter(warning -> !warnings.contains(warning))
+                .forEach(warnings::add);
     }
 
     /** The same for files in another directory. */

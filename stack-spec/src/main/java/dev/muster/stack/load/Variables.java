@@ -40,7 +40,15 @@ public final class Variables {
     }
 
     /** Adds the variables of these files. Later files override earlier ones. */
-    public Variables with(List<String> paths, FileReader files, Problems problems) {
+    public Variables with(List<String> paths, Surroundings surroundings) {
+        var warnings = new Problems();
+        Variables result = with(paths, surroundings.files(), surroundings.problems(), warnings);
+        surroundings.warn(warnings);
+        return result;
+    }
+
+    /** The same, with the given places for problems and warnings. */
+    public Variables with(List<String> paths, FileReader files, Problems problems, Problems warnings) {
         Map<String, String> others = new LinkedHashMap<>();
         for (String path : paths) {
             try {
@@ -50,7 +58,9 @@ public final class Variables {
                 }
                 Map<String, String> known = new LinkedHashMap<>(others);
                 known.putAll(all);
-                others.putAll(DotEnv.read(path, bytes, known, problems));
+                // A bare name refers to the caller's variable, which is already known.
+                DotEnv.read(path, bytes, known, problems, warnings)
+                        .forEach(variable -> variable.value().ifPresent(value -> others.put(variable.name(), value)));
             } catch (IOException failure) {
                 problems.add(Position.start(path), Surroundings.reason(path, failure));
             }
@@ -71,7 +81,7 @@ public final class Variables {
         } catch (IOException _) {
             return this;
         }
-        Variables result = with(List.of(path), surroundings.files(), mistakes);
+        Variables result = with(List.of(path), surroundings.files(), mistakes, mistakes);
         surroundings.warn(mistakes);
         return new Variables(result.callers, result.all, encoding.all());
     }

@@ -28,7 +28,7 @@ final class Quoted {
         boolean whole = wanted.types().contains(Shape.Type.INTEGER);
         try {
             if (!decimal && wanted.format() == Shape.Format.MODE) {
-                return Long.valueOf(text, 8);
+                return Long.valueOf(text.replaceFirst("^0o", ""), 8);
             }
             if (whole || text.matches("[-+]?[0-9]+")) {
                 return Long.valueOf(text);

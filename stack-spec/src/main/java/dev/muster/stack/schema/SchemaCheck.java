@@ -81,7 +81,7 @@ public final class SchemaCheck {
     /** The value as the schema reads it. If it does not fit, adds a problem and returns empty. */
     private Optional<Value.Scalar> read(Value value, Plain shape, String path) {
         if (holds(shape, value)) {
-            return Optional.of((Value.Scalar) value);
+            return Optional.of(Unquoted.read((Value.Scalar) value, shape, extended(), warnings));
         }
         if (readsAsText(shape, value)) {
             return Optional.of(Value.Scalar.of(value.at(), ((Value.Scalar) value).written()));
@@ -127,7 +127,7 @@ public final class SchemaCheck {
         String text = scalar.text();
         try {
             switch (format) {
-                case ANY, PAIR, MODE -> {}
+                case ANY, PAIR, TEXT, MODE -> {}
                 case DURATION -> GoDuration.parse(text);
                 case PORTS -> PortSpec.parse(text);
             }
@@ -177,10 +177,13 @@ public final class SchemaCheck {
         for (int i = 0; i < sequence.items().size(); i++) {
             Value item = sequence.items().get(i);
             Integer earlier = shape.unique() ? seen.putIfAbsent(item.bare(), i) : null;
-            if (earlier != null) {
+            if (earlier != null && !extended()) {
                 problems.add(item.at(), path + " array items[" + earlier + "," + i + "] must be unique");
             }
-            items.add(check(item, shape.item(), path + "." + i));
+            // A repeated pair stays, since the last value of a key counts.
+            if (earlier == null || (shape.item() instanceof Plain plain && plain.format() == Shape.Format.PAIR)) {
+                items.add(check(item, shape.item(), path + "." + i));
+            }
         }
         return new Value.Sequence(sequence.at(), items);
     }

@@ -85,7 +85,7 @@ final class ServiceSchema {
                 .key("stdin_open", BOOLEAN)
                 .key("stop_grace_period", DURATION)
                 .key("stop_signal", STRING)
-                .key("sysctls", LIST_OR_MAP)
+                .key("sysctls", Either.pairs(Shape.Format.ANY))
                 .key("tmpfs", STRING_OR_LIST)
                 .key("tty", BOOLEAN)
                 .key("ulimits", ulimits())
@@ -181,7 +181,8 @@ final class ServiceSchema {
     }
 
     private static Keyed logging() {
-        Shape options = MapOf.any(Plain.of(Shape.Type.STRING, Shape.Type.NUMBER, Shape.Type.NULL));
+        Shape options = MapOf.any(
+                Plain.of(Shape.Type.STRING, Shape.Type.NUMBER, Shape.Type.NULL).as(Shape.Format.TEXT));
         return Keyed.closed().key("driver", STRING).key("options", options);
     }
 
@@ -232,7 +233,7 @@ final class ServiceSchema {
                 .key("consistency", STRING)
                 .key("bind", bind)
                 .key("volume", Keyed.lenient().key("nocopy", BOOLEAN).key("subpath", STRING))
-                .key("tmpfs", 6, Keyed.lenient().key("size", size).key("mode", INTEGER));
+                .key("tmpfs", 6, Keyed.lenient().key("size", size).key("mode", INTEGER.as(Shape.Format.MODE)));
         return new ListOf(Either.of(STRING, mount), false);
     }
 

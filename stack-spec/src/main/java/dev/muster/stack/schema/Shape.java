@@ -38,6 +38,8 @@ sealed interface Shape {
         PORTS,
         /** KEY=VALUE, or a key alone. */
         PAIR,
+        /** A text of the user's choice, also if it looks like a number. */
+        TEXT,
         /** The permissions of a file. */
         MODE
     }
@@ -144,9 +146,13 @@ sealed interface Shape {
      */
     record Either(List<Shape> alternatives, boolean listed, boolean extended) implements Shape {
         static final Either STRING_OR_LIST = of(Plain.STRING, ListOf.UNIQUE_STRINGS);
-        static final Either LIST_OR_MAP = of(
-                MapOf.any(Plain.of(Type.STRING, Type.NUMBER, Type.NULL)),
-                new ListOf(Plain.STRING.as(Format.PAIR), true));
+        static final Either LIST_OR_MAP = pairs(Format.TEXT);
+
+        static Either pairs(Format values) {
+            return of(
+                    MapOf.any(Plain.of(Type.STRING, Type.NUMBER, Type.NULL).as(values)),
+                    new ListOf(Plain.STRING.as(Format.PAIR), true));
+        }
 
         static Either of(Shape... alternatives) {
             return new Either(List.of(alternatives), false, false);
