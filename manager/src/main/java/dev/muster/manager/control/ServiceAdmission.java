@@ -8,6 +8,7 @@ import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks a service's spec against the other services. Settings that the service already has are not refused: a service
@@ -36,6 +37,12 @@ record ServiceAdmission(ClusterState state, Collection<Service> services, Refere
         var before = stored.map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
         if (!runsTheSame(spec, before)) {
             NodeRules.check(spec, references);
+        }
+        var tolerated = Set.copyOf(ServiceSpecCheck.problemsOfNames(before));
+        for (var problem : ServiceSpecCheck.problemsOfNames(spec)) {
+            if (!tolerated.contains(problem)) {
+                throw ControlFailure.invalid(problem);
+            }
         }
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(

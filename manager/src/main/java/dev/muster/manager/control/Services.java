@@ -20,11 +20,13 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.api.container.DockerDirectory;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -68,9 +70,16 @@ public final class Services {
         var response = CreateServiceResponse.newBuilder().setService(stored(written));
         pinned.warning().ifPresent(response::addWarnings);
         var placement = pinned.spec().getTask().getPlacement();
+        response.addAllWarnings(binds(pinned.spec()));
         response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
         response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
         return response.build();
+    }
+
+    private static List<String> binds(ServiceSpec spec) {
+        return spec.getTask().getContainer().getMountsList().stream()
+                .flatMap(mount -> DockerDirectory.warning(mount.getSource()).stream())
+                .toList();
     }
 
     /** The spec with a name that is free, if it came without one. */
@@ -170,6 +179,7 @@ public final class Services {
         var response = UpdateServiceResponse.newBuilder().setService(stored(written));
         pinned.warning().ifPresent(response::addWarnings);
         var placement = pinned.spec().getTask().getPlacement();
+        response.addAllWarnings(binds(pinned.spec()));
         response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
         response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
         return response.build();

@@ -55,7 +55,7 @@ public final class ContainerSpecCheck {
             throw SpecFailure.notYet("SELinux labels");
         }
         for (var server : container.getDns().getNameserversList()) {
-            if (!address(server)) {
+            if (!isAddress(server)) {
                 throw SpecFailure.invalid("ContainerSpec: DNS server \"" + server + "\" is not an IP address");
             }
         }
@@ -68,13 +68,13 @@ public final class ContainerSpecCheck {
             throw SpecFailure.invalid(
                     "ContainerSpec: extra host \"" + entry + "\" must be an address and the names for it");
         }
-        if (!words[0].equals(HOST_GATEWAY) && !address(words[0])) {
+        if (!words[0].equals(HOST_GATEWAY) && !isAddress(words[0])) {
             throw SpecFailure.invalid("ContainerSpec: invalid IP address in add-host: \"" + words[0] + "\"");
         }
     }
 
     /** Whether the text is an address in the format of /etc/hosts: complete and without brackets. */
-    private static boolean address(String text) {
+    public static boolean isAddress(String text) {
         if (text.contains(":") ? text.startsWith("[") : text.split("\\.", -1).length != 4) {
             return false;
         }

@@ -17,8 +17,13 @@ import dev.muster.api.ResourceRequirements;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.container.NameRules;
+import dev.muster.api.gotemplate.TemplateFailure;
+import dev.muster.api.template.Expansion;
+import dev.muster.api.template.Placeholders;
 import java.math.BigDecimal;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -68,6 +73,22 @@ public final class ServiceSpecCheck {
         }
         endpoint(spec.getEndpoint());
         dependencies(spec);
+    }
+
+    /**
+     * The problems of {@link NameRules}, with the hostname of a sample task. A template that cannot be expanded is
+     * reported by other checks.
+     */
+    public static List<String> problemsOfNames(ServiceSpec spec) {
+        var container = spec.getTask().getContainer().toBuilder();
+        var values = Placeholders.example(
+                spec.getAnnotations().getName(), spec.getAnnotations().getLabelsMap());
+        try {
+            container.setHostname(Expansion.text(container.getHostname(), values));
+        } catch (TemplateFailure _) {
+            container.clearHostname();
+        }
+        return NameRules.problems(container.build(), spec.getTask().getNetworksList());
     }
 
     /** Credentials are never shown, so a client that sends a spec back does not have them. */

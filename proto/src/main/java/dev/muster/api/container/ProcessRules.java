@@ -1,6 +1,7 @@
 package dev.muster.api.container;
 
 import dev.muster.api.ContainerSpec;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ public final class ProcessRules {
     private ProcessRules() {}
 
     public static Optional<String> problemOfHostname(String hostname) {
-        return hostname.length() > HOSTNAME_LIMIT
+        return hostname.getBytes(StandardCharsets.UTF_8).length > HOSTNAME_LIMIT
                         || hostname.isBlank()
                         || hostname.chars().anyMatch(Character::isISOControl)
                 ? Optional.of("hostname \"" + hostname + "\" must have 1 to " + HOSTNAME_LIMIT + " characters")

@@ -1,8 +1,11 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.ContainerSpec;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.container.NameRules;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
@@ -35,6 +38,11 @@ public record StandaloneChanges(Standalone container) {
                         "endpoint with name " + next.getSpec().getName() + " already exists in network "
                                 + network.getTarget());
             }
+            NameRules.problems(ContainerSpec.getDefaultInstance(), List.of(network)).stream()
+                    .findFirst()
+                    .ifPresent(problem -> {
+                        throw ContainerFailure.invalid(problem);
+                    });
             StandaloneRules.check(next.getSpecBuilder().addNetworks(network).build());
             try {
                 apply(runs() ? next.addPlaces(container.work().join(network)) : next);

@@ -11,6 +11,7 @@ import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.container.ContainerRules;
+import dev.muster.api.container.NameRules;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.task.StopOrder;
 import dev.muster.worker.task.TaskNames;
@@ -88,9 +89,12 @@ public final class Standalones implements AutoCloseable {
                             ? parts.node().facts().hostname()
                             : TaskNames.shortId(TaskNames.containerId(key)));
         }
-        ContainerRules.problem(container.build()).ifPresent(problem -> {
-            throw ContainerFailure.invalid(problem);
-        });
+        ContainerRules.problem(container.build())
+                .or(() -> NameRules.problems(spec.getContainer(), spec.getNetworksList()).stream()
+                        .findFirst())
+                .ifPresent(problem -> {
+                    throw ContainerFailure.invalid(problem);
+                });
         var made = StandaloneContainer.newBuilder()
                 .setKey(key)
                 .setSpec(spec)

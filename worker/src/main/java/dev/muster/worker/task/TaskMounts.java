@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
+import dev.muster.api.container.DockerDirectory;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.MountFailure;
@@ -83,14 +84,19 @@ final class TaskMounts {
         };
     }
 
-    private static ContainerMount bind(Mount mount) {
+    private ContainerMount bind(Mount mount) {
         var source = Path.of(mount.getSource());
         if (!source.isAbsolute()) {
             throw TaskFailure.fatal("invalid bind mount source, must be an absolute path: " + mount.getSource());
         }
         if (!Files.exists(source)) {
             if (!mount.getBind().getCreateMountpoint()) {
-                throw TaskFailure.fatal("invalid bind mount source, source path not found: " + mount.getSource());
+                throw TaskFailure.fatal("invalid bind mount source, source path not found: " + mount.getSource()
+                        + DockerDirectory.advice(
+                                        mount.getSource(),
+                                        String.valueOf(volumes.root().getParent()))
+                                .map(advice -> " (" + advice + ")")
+                                .orElse(""));
             }
             try {
                 Files.createDirectories(source);

@@ -10,6 +10,8 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretReference;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.api.container.NameRules;
+import dev.muster.api.template.Expansion;
 import dev.muster.api.template.PayloadTemplates;
 import dev.muster.api.template.PayloadTemplates.Payload;
 import dev.muster.api.template.Placeholders;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Expands the placeholders of one task: in its spec, and in payloads of secrets and configs that ask for it. Pure. */
@@ -49,6 +52,21 @@ final class TaskTemplates {
                 SpecTemplates.expand(assigned.container(), values).toBuilder().clearPull();
         genericResources().forEach((kind, values) -> expanded.addEnv("DOCKER_RESOURCE_" + kind + "=" + values));
         return expanded.build();
+    }
+
+    /**
+     * The problem of a hostname that only this task's values make invalid. Managers have judged it with a sample's
+     * values: if it is invalid with those too, the service is older than the rule, and runs as before.
+     */
+    Optional<String> problemOfHostname(String hostname) {
+        return NameRules.problem("hostname", hostname).filter(_ -> {
+            var labels = assigned.revision()
+                    .map(ServiceRevision::getServiceLabelsMap)
+                    .orElse(Map.of());
+            var sample = Placeholders.example(assigned.task().getServiceName(), labels);
+            var judged = Expansion.text(assigned.container().getHostname(), sample);
+            return judged.isEmpty() || NameRules.problem("hostname", judged).isEmpty();
+        });
     }
 
     private Map<String, String> genericResources() {

@@ -325,4 +325,9 @@ public final class LocalVolumes {
     private static VolumeFailure io(String what, IOException e) {
         return new VolumeFailure(VolumeFailure.Kind.IO, what + ": " + e.getMessage(), e);
     }
+
+    /** The directory of all volumes, in the data directory of the node. */
+    public Path root() {
+        return root;
+    }
 }
