@@ -1,6 +1,7 @@
 package dev.muster.stack;
 
 import dev.muster.api.StackSpec;
+import dev.muster.stack.convert.ManagerRules;
 import dev.muster.stack.convert.Namespace;
 import dev.muster.stack.convert.Places;
 import dev.muster.stack.convert.StackConverter;
@@ -102,7 +103,10 @@ public record StackFiles(
                     contents(surroundings),
                     surroundings.problems(),
                     new ArrayList<>());
-            new StackConverter(SOME_STACK, deployment).convert(merged.get());
+            StackSpec specs = new StackConverter(SOME_STACK, deployment).convert(merged.get());
+            if (surroundings.problems().none()) {
+                ManagerRules.check(specs, merged.get(), surroundings.problems());
+            }
             checkEncoding(surroundings);
         }
         return new StackResult.Rendered(
@@ -173,7 +177,7 @@ public record StackFiles(
                 return files.read(path, most);
             } catch (NoSuchFileException _) {
                 surroundings.warnings().add("open " + path + ": no such file or directory: a deployment needs it");
-                return new byte[0];
+                return new byte[1];
             }
         };
     }

@@ -295,7 +295,6 @@ class ComposeFilesTest {
         assertThat(Stacks.of(file).parsed().warnings())
                 .containsExactly(
                         "driver: bridge makes an overlay network here, since services run on several nodes: n",
-                        "container_name has no effect here: a service's containers are named after its tasks",
                         "ipc, pid have no effect here: each container has its own",
                         "ipv4_address, mac_address have no effect here: tasks get their addresses from the network",
                         "f1.yml:1:7: the name shop has no effect: the stack is deployed as s");

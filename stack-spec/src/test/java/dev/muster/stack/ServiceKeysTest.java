@@ -118,7 +118,7 @@ class ServiceKeysTest {
         deploy: {restart_policy: {condition: on-failure, delay: 1s, max_attempts: 3, window: 1m}} => task { restart { condition: ON_FAILURE delay { seconds: 1 } max_attempts: 3 window { seconds: 60 } } }
         deploy: {resources: {limits: {cpus: '0.5', memory: 512M, pids: 9}}} => task { resources { limits { nano_cpus: 500000000 memory_bytes: 536870912 pids: 9 } } }
         deploy: {resources: {reservations: {cpus: '1', memory: 1gb, generic_resources: [{discrete_resource_spec: {kind: gpu, value: 2}}]}}} => task { resources { reservations { nano_cpus: 1000000000 memory_bytes: 1073741824 generic { kind: "gpu" discrete: 2 } } } }
-        deploy: {placement: {constraints: [node.role == worker, a != b], preferences: [{spread: node.labels.zone}], max_replicas_per_node: 2}} => task { placement { constraints: "node.role == worker" constraints: "a != b" spread: "node.labels.zone" max_replicas: 2 } }
+        deploy: {placement: {constraints: [node.role == worker, node.id != b], preferences: [{spread: node.labels.zone}], max_replicas_per_node: 2}} => task { placement { constraints: "node.role == worker" constraints: "node.id != b" spread: "node.labels.zone" max_replicas: 2 } }
         """)
     void ofTheService(String lines, String spec) throws Exception {
         assertThat(Stacks.service(lines).web()).isEqualTo(spec(PLAIN + (spec == null ? "" : spec)));

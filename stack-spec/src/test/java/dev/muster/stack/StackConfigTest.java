@@ -3,6 +3,8 @@ package dev.muster.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StackConfigTest {
 
@@ -153,5 +155,28 @@ class StackConfigTest {
         var rendered = Stacks.of(file).rendered(true);
         assertThat(rendered.refused()).isEmpty();
         assertThat(rendered.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
+        image: x, deploy: {placement: {constraints: ["node.labels.type == ${UNSET}"]}} => f1.yml:1:61: service a: invalid constraint 'node.labels.type == ': value '' is invalid (UNSET is not set)
+        image: x, deploy: {placement: {constraints: [role==x]}} => f1.yml:1:61: service a: unknown constraint 'role'
+        image: "x:${UNSET}" => f1.yml:1:23: service a: ContainerSpec:
+        image: x, volumes: ["nfs:/v"] => service a: volume driver "nfs"
+        image: x, networks: [host, default] => service a: network host cannot be combined with other networks
+        image: x, networks: [wide] => network wide: ipam configuration: invalid subnet 10.0.0.1/8
+        image: x, ports: ["80:80", "80:81"] => service a: EndpointSpec: duplicate published ports
+        image: x, ports: ["80:80"]}, b: {image: x, ports: ["80:81"] => service b: port '80' is already in use by service 'a'
+        image: x, secrets: [s], isolation: hyperv => service a: ContainerSpec: isolation
+        image: x, hostname: "bad host!" => f1.yml:1:36: service a: invalid hostname "bad host!"
+        image: x, logging: {driver: splunk} => splunk
+        """)
+    void findsWhatManagersWouldRefuse(String lines, String problem) {
+        String file = "services: {a: {" + lines + "}}\nvolumes: {nfs: {driver: nfs}}\nsecrets: {s: {file: gone}}\n"
+                + "networks: {host: {external: true}, wide: {ipam: {config: [{subnet: 10.0.0.1/8}]}}}";
+        assertThat(Stacks.of(file).rendered(true).refused())
+                .singleElement()
+                .asString()
+                .contains(problem);
     }
 }

@@ -12,6 +12,8 @@ import dev.muster.api.Resources;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.check.ConstraintSyntax;
+import dev.muster.api.check.SpecFailure;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
@@ -152,6 +154,12 @@ final class DeployConverter {
                 if (!constraint.text().contains("==") && !constraint.text().contains("!=")) {
                     String message = "constraint \"" + constraint.text() + "\" has neither == nor !=";
                     refuse(constraint, service, message, "such as node.labels.type == database");
+                } else {
+                    try {
+                        ConstraintSyntax.check(constraint.text());
+                    } catch (SpecFailure failure) {
+                        refuse(constraint, service, failure.text(), "");
+                    }
                 }
                 placement.addConstraints(constraint.text());
             });

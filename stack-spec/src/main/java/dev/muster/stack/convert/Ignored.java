@@ -1,5 +1,6 @@
 package dev.muster.stack.convert;
 
+import dev.muster.api.container.DockerDirectory;
 import dev.muster.api.container.HealthTests;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
@@ -54,7 +55,6 @@ final class Ignored {
             Map.entry("cgroup", OWN),
             Map.entry("cgroup_parent", OWN),
             Map.entry("cgroupns_mode", OWN),
-            Map.entry("container_name", "a service's containers are named after its tasks"),
             Map.entry("cpu_count", LIMITS),
             Map.entry("cpu_percent", LIMITS),
             Map.entry("cpu_rt_period", LIMITS),
@@ -64,13 +64,13 @@ final class Ignored {
             Map.entry("develop", "it is for work on a developer's machine"),
             Map.entry("device_cgroup_rules", "name the devices with devices:"),
             Map.entry("domainname", "write the whole name with hostname:"),
-            Map.entry("external_links", "services on the same network reach each other by name"),
+            Map.entry(
+                    "external_links",
+                    "its aliases do not resolve; join the other service's network, and use its own name"),
             Map.entry("ipc", OWN),
-            Map.entry("links", "services on the same network reach each other by name"),
             Map.entry("mac_address", ADDRESSES),
             Map.entry("mem_swappiness", LIMITS),
             Map.entry("memswap_limit", LIMITS),
-            Map.entry("network_mode", "for the network of the host, join an external network with the name host"),
             Map.entry("oom_kill_disable", "use oom_score_adj"),
             Map.entry("pid", OWN),
             Map.entry("storage_opt", "a container's own disk space cannot be limited: use a volume"),
@@ -94,6 +94,7 @@ final class Ignored {
     static List<String> warnings(Value.Mapping stack, Dialect dialect) {
         List<String> warnings = new ArrayList<>(preferences(stack));
         warnings.addAll(tests(stack));
+        warnings.addAll(binds(stack));
         warnings.addAll(
                 switch (dialect) {
                     case COMPOSE -> noEffect(stack);
@@ -170,6 +171,16 @@ final class Ignored {
                 .map(spread -> spread.at() + ": spread: " + spread.text()
                         + " has no effect (expected node.labels.NAME; without a preference, tasks are spread"
                         + " over the nodes)")
+                .toList();
+    }
+
+    private static List<String> binds(Value.Mapping stack) {
+        return services(stack)
+                .flatMap(service -> service.items("volumes").stream())
+                .map(Value.Mapping.class::cast)
+                .filter(volume -> volume.text("type").equals("bind"))
+                .flatMap(bind ->
+                        DockerDirectory.warning(bind.text("source")).map(text -> bind.at() + ": " + text).stream())
                 .toList();
     }
 

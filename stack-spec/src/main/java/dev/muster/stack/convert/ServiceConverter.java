@@ -52,6 +52,9 @@ final class ServiceConverter {
     /** Empty for stock stack files, where dependencies have no effect. */
     private final Optional<Dependencies> dependencies;
 
+    /** Empty for stock stack files too. */
+    private final Optional<FurtherNames> names;
+
     ServiceConverter(Namespace namespace, Value.Mapping stack, Surroundings surroundings) {
         this.namespace = namespace;
         this.stack = stack;
@@ -60,6 +63,7 @@ final class ServiceConverter {
         this.dependencies = surroundings.dialect() == Dialect.COMPOSE
                 ? Optional.of(new Dependencies(namespace, stack, surroundings.warnings()))
                 : Optional.empty();
+        this.names = dependencies.map(_ -> new FurtherNames(stack, surroundings.warnings()));
         this.deploys = new DeployConverter(problems);
         this.volumes = new VolumeConverter(
                 namespace, stack.mapping("volumes").orElse(Value.Mapping.empty(stack.at())), problems);
@@ -103,7 +107,11 @@ final class ServiceConverter {
                 .ifPresent(logging -> task.setLogDriver(Driver.newBuilder()
                         .setName(logging.text("driver"))
                         .putAllOptions(Namespace.texts(logging.mapping("options")))));
-        return spec.setTask(task).build();
+        spec.setTask(task);
+        if (surroundings.dialect() == Dialect.COMPOSE) {
+            new NetworkModes(surroundings).put(name, service, spec);
+        }
+        return spec.build();
     }
 
     /** Applies the keys that stock stack files interpret differently or ignore. */
@@ -283,6 +291,11 @@ final class ServiceConverter {
                     .putAllDriverOpts(Namespace.texts(attachment.mapping("driver_opts")));
             if (!OF_HOST.contains(target)) {
                 config.addAliases(name);
+                for (String further : names.map(all -> all.of(name, network)).orElse(List.of())) {
+                    if (!config.getAliasesList().contains(further)) {
+                        config.addAliases(further);
+                    }
+                }
             }
             networks.add(config.build());
         });

@@ -1,0 +1,63 @@
+package dev.muster.stack.convert;
+
+import dev.muster.api.PortConfig;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.PublishMode;
+import dev.muster.api.ServiceSpec;
+import dev.muster.stack.document.Value;
+import dev.muster.stack.load.Surroundings;
+
+/** A service's {@code network_mode}, which stock stack files ignore. */
+final class NetworkModes {
+
+    private final Surroundings surroundings;
+
+    NetworkModes(Surroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    /** Whether the service is in no overlay network. */
+    static boolean isAlone(Value.Mapping service) {
+        return service.text("network_mode").matches("host|none");
+    }
+
+    /** Replaces the networks of the spec with that of the mode. */
+    void put(String name, Value.Mapping service, ServiceSpec.Builder spec) {
+        String mode = service.text("network_mode");
+        String what = "service " + name + ": network_mode: " + mode;
+        var at = service.scalar("network_mode").map(Value::at).orElse(service.at());
+        if (mode.equals("bridge") || mode.equals("default")) {
+            surroundings.warnings().add(at + ": " + what + " has no effect: the service is in the stack's networks");
+        } else if (!isAlone(service)) {
+            if (!mode.isEmpty()) {
+                String hint = mode.matches("(service|container):.*")
+                        ? "tasks cannot share a network stack: let the services reach each other by name"
+                        : "expected host or none; join other networks with networks:";
+                surroundings.problems().add(at, what + " is not supported", hint);
+            }
+        } else if (service.mapping("networks")
+                .filter(some -> !some.fields().isEmpty())
+                .isPresent()) {
+            surroundings.problems().add(at, what + " cannot be combined with networks", "remove one of them");
+        } else {
+            spec.getTaskBuilder().clearNetworks().addNetworksBuilder().setTarget(mode);
+            boolean host = mode.equals(PredefinedNetwork.HOST.word());
+            var ports = spec.getEndpoint().getPortsList();
+            var kept = ports.stream().filter(port -> host && isOfHost(port)).toList();
+            if (kept.size() < ports.size()) {
+                surroundings
+                        .warnings()
+                        .add(service.keyAt("ports") + ": " + what + " publishes no ports"
+                                + (host ? ": the service listens on its node by itself" : ""));
+                spec.getEndpointBuilder().clearPorts().addAllPorts(kept);
+            }
+        }
+    }
+
+    /** Whether the port only says where the service listens anyway. */
+    private static boolean isOfHost(PortConfig port) {
+        return port.getPublishMode() == PublishMode.PUBLISH_HOST
+                && port.getHostIp().isEmpty()
+                && (port.getPublishedPort() == 0 || port.getPublishedPort() == port.getTargetPort());
+    }
+}
