@@ -40,6 +40,7 @@ class NodeSettingsIT {
         var file = Files.writeString(own.resolve("daemon.json"), """
             {"log-driver": "local", "log-opts": {"max-file": "2"}, "labels": ["zone=north"], "live-restore": true,
              "default-ulimits": {"nofile": {"Name": "nofile", "Soft": 777, "Hard": 888}},
+             "dns-search": ["outside.test"], "features": {"buildkit": true},
              "default-address-pools": [{"base": "172.30.0.0/16", "size": 24}],
              "hosts": ["unix:///var/run/docker.sock", "tcp://127.0.0.1:2376"], "tlsverify": true,
              "tlscacert": "%1$s/ca.pem", "tlscert": "%1$s/cert.pem", "tlskey": "%1$s/key.pem"}""".formatted(own));
@@ -55,6 +56,10 @@ class NodeSettingsIT {
                 "docker run --rm busybox sh -c 'ulimit -n; ip route' | grep -oE '^777|via 172.30.0.1' | xargs",
                 "777 via 172.30.0.1");
         soon("docker run --rm busybox timeout 5 wget -qO- http://web.outside.test/", cluster.address(WORKER));
+        soon("docker exec set.1 grep search /etc/resolv.conf", "search outside.test");
+        soon("docker run --rm --network host busybox grep search /etc/resolv.conf", "search outside.test");
+        soon("docker run --rm --dns-search own.test busybox grep search /etc/resolv.conf", "search own.test");
+        soon("docker run --rm -h 'bad host!' busybox true 2>&1 | grep -o 'invalid hostname'", "invalid hostname");
         soon(
                 "DOCKER_CERT_PATH=" + own + " docker --tlsverify -H tcp://localhost:2376 info -f '{{.LoggingDriver}}'",
                 "local");

@@ -66,10 +66,12 @@ public final class MusterdMain {
         try {
             options = DaemonFile.withFile(args);
             if (options.validate) {
+                options.notes.forEach(System.err::println);
                 System.out.println("configuration OK");
                 return;
             }
             LogLines.install(options.logLevel);
+            options.notes.forEach(note -> LOG.log(System.Logger.Level.INFO, note));
             run(options, build);
         } catch (RuntimeException e) {
             fail(System.err, options, e);

@@ -1,15 +1,17 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
 import dev.muster.api.Ulimit;
 import java.util.List;
 
 /** The operator's defaults for containers on this node. Pure. */
-public record ContainerDefaults(Driver logDriver, List<Ulimit> ulimits) {
+public record ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns) {
 
-    public static final ContainerDefaults NONE = new ContainerDefaults(Driver.getDefaultInstance(), List.of());
+    public static final ContainerDefaults NONE =
+            new ContainerDefaults(Driver.getDefaultInstance(), List.of(), DnsConfig.getDefaultInstance());
 
     public ContainerDefaults {
         ulimits = List.copyOf(ulimits);
@@ -39,5 +41,16 @@ public record ContainerDefaults(Driver logDriver, List<Ulimit> ulimits) {
                         .noneMatch(limit.getName()::equalsIgnoreCase))
                 .forEach(filled::addUlimits);
         return filled.build();
+    }
+
+    /** Gives the container the node's DNS servers, domains and options, each unless it has its own. */
+    ContainerSpec withDns(ContainerSpec spec) {
+        var own = spec.getDns();
+        return spec.toBuilder()
+                .setDns(DnsConfig.newBuilder()
+                        .addAllNameservers((own.getNameserversCount() > 0 ? own : dns).getNameserversList())
+                        .addAllSearch((own.getSearchCount() > 0 ? own : dns).getSearchList())
+                        .addAllOptions((own.getOptionsCount() > 0 ? own : dns).getOptionsList()))
+                .build();
     }
 }

@@ -84,8 +84,8 @@ final class Preparation {
         var expanded = templates.spec();
         requirePermission(node, expanded);
         var injected = InjectedFiles.of(assigned, templates, expanded);
-        hostname = hostname(expanded);
-        networkPlan = SandboxPlan.of(assigned, expanded, hostname);
+        hostname = hostname(templates, expanded);
+        networkPlan = SandboxPlan.of(assigned, node.defaults().withDns(expanded), hostname);
         if (networkPlan instanceof SandboxPlan.Host && expanded.getHostname().isEmpty()) {
             hostname = node.facts().hostname();
         }
@@ -110,7 +110,7 @@ final class Preparation {
         mounts = new TaskMounts(
                         node.volumes(), node.images(), node.directories().memory())
                 .resolve(taskId, complete, present);
-        networkPlan = SandboxPlan.of(assigned, complete, hostname);
+        networkPlan = SandboxPlan.of(assigned, node.defaults().withDns(complete), hostname);
         network(networkPlan);
     }
 
@@ -165,11 +165,13 @@ final class Preparation {
                 .orElse(ResourceRequirements.getDefaultInstance());
     }
 
-    private String hostname(ContainerSpec expanded) {
+    private String hostname(TaskTemplates templates, ContainerSpec expanded) {
         var hostname = expanded.getHostname().isEmpty() ? TaskNames.shortId(containerId) : expanded.getHostname();
-        ProcessRules.problemOfHostname(hostname).ifPresent(problem -> {
-            throw TaskFailure.fatal(problem);
-        });
+        ProcessRules.problemOfHostname(hostname)
+                .or(() -> templates.problemOfHostname(hostname))
+                .ifPresent(problem -> {
+                    throw TaskFailure.fatal(problem);
+                });
         return hostname;
     }
 
@@ -257,7 +259,9 @@ final class Preparation {
             case SandboxPlan.Host host ->
                 NetworkFiles.ofHost(
                         lines(Path.of("/etc/hosts")),
-                        NetworkFiles.overridden(lines(node.resolvConf()), effective.getDns()),
+                        NetworkFiles.overridden(
+                                lines(node.resolvConf()),
+                                node.defaults().withDns(effective).getDns()),
                         hostname,
                         extraHosts);
             case SandboxPlan.None none -> NetworkFiles.withoutNetwork(hostname, extraHosts);

@@ -54,7 +54,10 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
 
     /** Attaches the running container to its current set of networks. */
     public void relink() {
-        if (SandboxPlan.of(assigned, assigned.container(), assigned.container().getHostname())
+        if (SandboxPlan.of(
+                        assigned,
+                        node.defaults().withDns(assigned.container()),
+                        assigned.container().getHostname())
                 instanceof SandboxPlan.Own own) {
             node.networks().relink(own.spec());
         }

@@ -1,10 +1,15 @@
 package dev.muster.node.host;
 
+import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
 import dev.muster.api.Ulimit;
+import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.KernelRules;
+import dev.muster.api.container.NameRules;
 import dev.muster.worker.task.ContainerDefaults;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
@@ -30,6 +35,24 @@ public final class ContainerOptions {
             description = "A default ulimit for containers that do not set it; may be repeated.")
     Map<String, String> ulimits = Map.of();
 
+    @Option(
+            names = "--dns",
+            paramLabel = "IP",
+            description = "A DNS server for containers that name none, instead of the host's; may be repeated.")
+    List<String> dnsServers = List.of();
+
+    @Option(
+            names = "--dns-search",
+            paramLabel = "DOMAIN",
+            description = "A search domain for containers that name none, instead of the host's; may be repeated.")
+    List<String> dnsSearch = List.of();
+
+    @Option(
+            names = "--dns-opt",
+            paramLabel = "OPTION",
+            description = "A resolver option for containers that name none, instead of the host's; may be repeated.")
+    List<String> dnsOptions = List.of();
+
     /** Throws {@link IllegalArgumentException} for a value that cannot be used. */
     public ContainerDefaults defaults() {
         var driver =
@@ -41,7 +64,24 @@ public final class ContainerOptions {
                 driver,
                 ulimits.entrySet().stream()
                         .map(each -> ulimit(each.getKey(), each.getValue()))
-                        .toList());
+                        .toList(),
+                dns());
+    }
+
+    private DnsConfig dns() {
+        var dns = DnsConfig.newBuilder()
+                .addAllNameservers(dnsServers)
+                .addAllSearch(dnsSearch)
+                .addAllOptions(dnsOptions)
+                .build();
+        var problems = new ArrayList<>(NameRules.problems(dns));
+        dnsServers.stream()
+                .filter(server -> !ContainerSpecCheck.isAddress(server))
+                .forEach(server -> problems.add("DNS server \"" + server + "\" is not an IP address"));
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", problems));
+        }
+        return dns;
     }
 
     private static Ulimit ulimit(String name, String text) {

@@ -1,10 +1,7 @@
 package dev.muster.node.host;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.node.host.DaemonKeys.Setting;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.SourceText;
 import java.io.IOException;
@@ -13,6 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** Reads daemon.json and merges it with the command line. */
@@ -25,33 +24,97 @@ public final class DaemonFile {
     /**
      * Merges a valid command line with the options of its config file.
      *
-     * @throws IllegalArgumentException if the file cannot be used, or sets an option that the command line has too
+     * @throws IllegalArgumentException if the file cannot be used, or sets an option that the command line has too; its
+     *     message has a line for each key
      */
     public static DaemonOptions withFile(String... arguments) {
         var given = new DaemonOptions();
         var parsed = parser(given).parseArgs(arguments);
         Path file = given.configFile;
         if (!parsed.hasMatchedOption("--config-file") && Files.notExists(file)) {
+            given.check();
             return given;
         }
+        var settings = settings(file);
+        var all = new ArrayList<String>();
+        var findings = new ArrayList<String>();
+        for (var setting : settings) {
+            all.addAll(setting.options());
+            setting.problem()
+                    .or(() -> conflict(setting, parsed))
+                    .or(() -> wrongValue(setting, logDriver(settings, given)))
+                    .ifPresent(problem -> findings.add(file + ": \"" + setting.key() + "\" " + problem));
+        }
+        if (!findings.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", findings));
+        }
+        all.addAll(List.of(arguments));
+        var joined = new DaemonOptions();
+        parser(joined).parseArgs(all.toArray(String[]::new));
+        joined.check();
+        joined.notes = settings.stream()
+                .flatMap(setting -> setting.notes().stream())
+                .map(note -> file + ": " + note)
+                .toList();
+        return joined;
+    }
+
+    private static List<Setting> settings(Path file) {
         try {
-            var all = new ArrayList<>(DaemonKeys.options(read(file)));
-            for (String option : all) {
-                String name = option.substring(0, option.indexOf('='));
-                if (parsed.hasMatchedOption(name)) {
-                    throw new IllegalArgumentException(
-                            name + " is set here and on the command line: remove one of them");
-                }
-            }
-            all.addAll(List.of(arguments));
-            var joined = new DaemonOptions();
-            parser(joined).parseArgs(all.toArray(String[]::new));
-            joined.registries.settings();
-            joined.containers.defaults();
-            return joined;
-        } catch (IllegalArgumentException | CommandLine.ParameterException e) {
+            return DaemonKeys.settings(read(file));
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         }
+    }
+
+    private static Optional<String> conflict(Setting setting, CommandLine.ParseResult commandLine) {
+        return setting.options().stream()
+                .map(option -> option.substring(0, option.indexOf('=')))
+                .filter(commandLine::hasMatchedOption)
+                .findFirst()
+                .map(name -> "is also on the command line, as " + name + ": remove one of them");
+    }
+
+    /** The driver that the log options are for. */
+    private static List<String> logDriver(List<Setting> settings, DaemonOptions given) {
+        return settings.stream()
+                .filter(setting -> setting.key().equals("log-driver"))
+                .findFirst()
+                .map(Setting::options)
+                .orElse(List.of("--log-driver=" + given.containers.logDriver));
+    }
+
+    /** Tries the options of one key alone, so that the message can name the key. */
+    private static Optional<String> wrongValue(Setting setting, List<String> logDriver) {
+        var options = new ArrayList<>(setting.options());
+        if (options.isEmpty()) {
+            return Optional.empty();
+        }
+        if (setting.key().equals("log-opts")) {
+            options.addAll(logDriver);
+        }
+        try {
+            var alone = new DaemonOptions();
+            parser(alone).parseArgs(options.toArray(String[]::new));
+            alone.check();
+            return Optional.empty();
+        } catch (CommandLine.OverwrittenOptionException e) {
+            return Optional.of("may have only one " + e.getOverwritten().paramLabel());
+        } catch (CommandLine.ParameterException e) {
+            return Optional.of("has the value \"" + e.getValue() + "\": expected " + expected(e.getArgSpec()));
+        } catch (IllegalArgumentException e) {
+            return Optional.of("is wrong: " + e.getMessage());
+        }
+    }
+
+    private static String expected(CommandLine.Model.@Nullable ArgSpec option) {
+        return switch (option == null ? "" : option.paramLabel()) {
+            case "" -> "another one";
+            case "N" -> "a whole number";
+            case "K=V" -> "NAME=VALUE";
+            case "LEVEL" -> "debug, info, warn or error";
+            case String label -> label;
+        };
     }
 
     public static CommandLine parser(DaemonOptions options) {
@@ -65,21 +128,12 @@ public final class DaemonFile {
                 throw new IllegalArgumentException("the file is larger than 1 MiB");
             }
             var problems = new Problems();
-            String text = SourceText.decode(file.toString(), bytes, problems)
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            problems.all().getFirst().message()));
-            return JsonMapper.builder()
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .build()
-                    .readTree(text.isBlank() ? "{}" : text);
-        } catch (JsonProcessingException e) {
-            String line =
-                    e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
-            throw new IllegalArgumentException(
-                    "invalid JSON" + line + ": "
-                            + e.getOriginalMessage().replaceFirst("(?s) \\((not recog|start marker|bound as).*", ""),
-                    e);
+            return DaemonJson.parse(
+                    SourceText.decode(file.toString(), bytes, problems).orElseThrow(() -> {
+                        var problem = problems.all().getFirst();
+                        return new IllegalArgumentException(
+                                "line " + problem.at().line() + ": " + problem.message() + ": " + problem.hint());
+                    }));
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException("there is no such file", e);
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import dev.muster.api.Subnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Translates the keys of Docker's daemon.json into options of this daemon. Pure. */
 final class DaemonKeys {
@@ -25,15 +26,14 @@ final class DaemonKeys {
             entry("tlskey", "tlskey"));
 
     /** Keys with a list, and the option for each item. */
-    private static final Map<String, String> LISTS = Map.of(
-            "registry-mirrors",
-            "registry-mirror",
-            "insecure-registries",
-            "insecure-registry",
-            "labels",
-            "label",
-            "node-generic-resources",
-            "generic-resource");
+    private static final Map<String, String> LISTS = Map.ofEntries(
+            entry("registry-mirrors", "registry-mirror"),
+            entry("insecure-registries", "insecure-registry"),
+            entry("labels", "label"),
+            entry("node-generic-resources", "generic-resource"),
+            entry("dns", "dns"),
+            entry("dns-search", "dns-search"),
+            entry("dns-opts", "dns-opt"));
 
     /** Keys for which Muster supports only one value. */
     private static final Map<String, Fixed> FIXED = Map.of(
@@ -42,34 +42,59 @@ final class DaemonKeys {
             "icc", new Fixed("false", "containers reach each other in overlay networks only"),
             "storage-driver", new Fixed("overlay2", "layers are always kept with overlayfs"),
             "ip-forward", new Fixed("true", "containers need forwarding to reach the outside"),
-            "ip-masq", new Fixed("true", "containers reach the outside with the host's address"));
+            "ip-masq", new Fixed("true", "containers reach the outside with the host's address"),
+            "iptables", new Fixed("true", "Muster always keeps its own rules, in nftables"),
+            "ip6tables", new Fixed("true", "Muster always keeps its own rules, in nftables; see --no-ipv6-ports"),
+            "ipv6", new Fixed("false", "IPv6 is a setting of each network: network create --ipv6"),
+            "default-runtime", new Fixed("runc", "choose the program that starts containers with --oci-runtime"));
+
+    /** Keys that change nothing here, with the reason. */
+    private static final Map<String, String> NO_EFFECT = Map.of(
+            "builder", "Muster builds no images",
+            "experimental", "Muster has no experimental mode",
+            "features", "Muster has none of Docker's optional features");
+
+    /** Keys that are refused, with what takes their place. */
+    private static final Map<String, String> INSTEAD = Map.of(
+            "bip", "set the subnet of this host's containers with \"default-address-pools\" or --egress-subnet",
+            "fixed-cidr", "set the subnet of this host's containers with \"default-address-pools\" or --egress-subnet",
+            "mtu",
+                    "networks follow the MTU of the host's interface; for a smaller one, create them with --opt com.docker.network.driver.mtu=N",
+            "runtimes", "choose the one program that starts containers with --oci-runtime");
 
     private record Fixed(String value, String reason) {}
 
     private final JsonNode file;
     private final List<String> options = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
 
     private DaemonKeys(JsonNode file) {
         this.file = file;
     }
 
     /**
-     * The options, each as {@code --name=value}.
+     * What one key of the file means.
      *
-     * @throws IllegalArgumentException naming every key that cannot be used
+     * @param options each as {@code --name=value}
+     * @param notes say that the key has no effect
+     * @param problem why the key cannot be used; it follows the key's name
      */
-    static List<String> options(JsonNode file) {
-        var keys = new DaemonKeys(file);
-        var problems = new ArrayList<String>();
+    record Setting(String key, List<String> options, List<String> notes, Optional<String> problem) {}
+
+    /** @throws IllegalArgumentException if the file is not an object */
+    static List<Setting> settings(JsonNode file) {
+        var settings = new ArrayList<Setting>();
         for (var field : fields(file)) {
+            var keys = new DaemonKeys(file);
+            Optional<String> problem = Optional.empty();
             try {
                 keys.take(field.getKey(), field.getValue());
             } catch (IllegalArgumentException e) {
-                problems.add("\"" + field.getKey() + "\" " + e.getMessage());
+                problem = Optional.ofNullable(e.getMessage());
             }
+            settings.add(new Setting(field.getKey(), keys.options, keys.notes, problem));
         }
-        require(problems.isEmpty(), String.join("; ", problems));
-        return keys.options;
+        return settings;
     }
 
     private void take(String key, JsonNode value) {
@@ -105,9 +130,19 @@ final class DaemonKeys {
             items(value).forEach(each -> add(repeated, text(each)));
         } else if (fixed != null) {
             require(text(value).equals(fixed.value()), "can only be " + fixed.value() + ": " + fixed.reason());
+        } else if (NO_EFFECT.containsKey(key)) {
+            notes.add("\"" + key + "\" has no effect: " + NO_EFFECT.get(key));
         } else {
-            throw new IllegalArgumentException("is not supported: remove it");
+            require(
+                    isOff(value),
+                    "is not supported: remove it" + (INSTEAD.containsKey(key) ? "; " + INSTEAD.get(key) : ""));
+            notes.add("\"" + key + "\" has no effect: Muster has no such setting");
         }
+    }
+
+    /** Whether the value asks for nothing. */
+    private static boolean isOff(JsonNode value) {
+        return value.isContainerNode() ? value.isEmpty() : value.asText().matches("false|0|");
     }
 
     /** An empty value means the default, as for Docker. */

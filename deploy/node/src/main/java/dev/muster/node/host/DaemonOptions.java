@@ -1,5 +1,7 @@
 package dev.muster.node.host;
 
+import dev.muster.api.check.ContainerSpecCheck;
+import dev.muster.api.container.NameRules;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.net.OverlayConfig;
 import java.nio.file.Path;
@@ -234,6 +236,25 @@ public final class DaemonOptions {
             usageHelp = true,
             description = "Print this help and exit.")
     public boolean help;
+
+    /** What the operator should know about keys of the config file that have no effect. */
+    public List<String> notes = List.of();
+
+    /** Throws {@link IllegalArgumentException} for the first value that no host could use. */
+    void check() {
+        registries.settings();
+        containers.defaults();
+        metricsPort();
+        GenericResources.parse(genericResources);
+        Optional.ofNullable(dockerAddress).ifPresent(address -> HostPort.parse(address, 0));
+        dockerNames.stream()
+                .filter(name -> !name.isEmpty() && !ContainerSpecCheck.isAddress(name))
+                .flatMap(name -> NameRules.problem("--docker-name", name.replaceFirst("^\\*\\.", "")).stream())
+                .findFirst()
+                .ifPresent(problem -> {
+                    throw new IllegalArgumentException(problem);
+                });
+    }
 
     public Path socketPath() {
         Path given = socket;

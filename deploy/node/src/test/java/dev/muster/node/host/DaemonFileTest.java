@@ -81,7 +81,24 @@ class DaemonFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        {"bip": "x", "userns-remap": "y"} | "bip" is not supported: remove it; "userns-remap" is not
+        {"bip": "x"} | "default-address-pools" or --egress-subnet
+        {"mtu": 1400} | com.docker.network.driver.mtu
+        {"iptables": false} | can only be true
+        {"labels": ["zone"]} | "labels" has the value "zone": expected NAME=VALUE
+        {"log-level": "loud"} | "log-level" has the value "loud": expected debug, info
+        {"max-concurrent-downloads": "many"} | "max-concurrent-downloads" has the value "many": expected a whole number
+        {"hosts": ["tcp://:1", "tcp://:2"], "tlsverify": true} | "hosts" may have only one HOST:PORT
+        {"dns": ["dns.google"]} | "dns" is wrong: DNS server "dns.google" is not an IP address
+        {"dns-search": ["a,b"]} | "dns-search" is wrong: invalid DNS search domain "a,b"
+        {/* mine */} | JSON has no comments
+        {"mtu": NaN} | NaN is not a value
+        {"debug": True} | True is not a value
+        {“debug”: true} | use straight double quotes
+        {debug: true} | a key needs double quotes
+        {"debug": true "icc": false} | a comma is missing
+        {"labels": ["a=b"} | ] is missing before }
+        {"debug": true | the file ends too early
+        {} {} | there is more after the last }
         {"live-restore": false} | can only be true
         {"data-root": "/d"} | --data-dir
         {"hosts": ["tcp://:2375"]} | needs "tlsverify": true
@@ -90,9 +107,9 @@ class DaemonFileTest {
         {"default-ulimits": {"nofile": {"Soft": 1}}} | without "Hard"
         {"default-address-pools": [{"base": "10.0.0.0/16", "size": 8}]} | must be from 16 to 29
         {"max-concurrent-uploads": -1} | must be from 0
-        {"metrics-addr": "off"} | --metrics-addr is set here and on the command line
-        {"debug": true,} | invalid JSON in line 1
-        {"debug": true, "debug": false} | Duplicate
+        {"metrics-addr": "off"} | "metrics-addr" is also on the command line, as --metrics-addr
+        {"debug": true,} | invalid JSON in line 1, column 16: remove the comma
+        {"debug": true, "debug": false} | "debug" is there twice
         [] | must be an object
         """)
     void aRefusalNamesItsCause(String content, String cause) {
@@ -100,5 +117,36 @@ class DaemonFileTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("daemon.json: ")
                 .hasMessageContaining(cause);
+    }
+
+    @Test
+    void eachFindingHasALine() {
+        assertThatThrownBy(() -> read("{\"userns-remap\": \"y\", \"labels\": [\"a\"], \"debug\": 1}"))
+                .message()
+                .hasLineCount(3);
+    }
+
+    @Test
+    void keysThatChangeNothingAreNoMistake() throws IOException {
+        var options = read("""
+            {"iptables": true, "features": {"buildkit": true}, "builder": {"gc": {"enabled": true}},
+             "experimental": true, "selinux-enabled": false, "log-driver": "syslog", "log-opts": {"tag": "x"}}""");
+        assertThat(options.notes).hasSize(4).allMatch(note -> note.contains("has no effect"));
+    }
+
+    @Test
+    void containersGetTheDnsSettings() throws IOException {
+        var dns = read("""
+            {"dns": ["10.0.0.53", "fd00::53"], "dns-search": ["corp.example"], "dns-opts": ["ndots:2"]}""").containers.defaults().dns();
+        assertThat(dns.getNameserversList()).containsExactly("10.0.0.53", "fd00::53");
+        assertThat(dns.getSearchList()).containsExactly("corp.example");
+        assertThat(dns.getOptionsList()).containsExactly("ndots:2");
+    }
+
+    @Test
+    void aNameOfTheApiMustBeAHostName() throws IOException {
+        assertThat(read("", "--docker-name=*.example.com", "--docker-name=fd00::1").dockerNames)
+                .hasSize(2);
+        assertThatThrownBy(() -> read("", "--docker-name=bad host!")).hasMessageStartingWith("invalid --docker-name");
     }
 }
