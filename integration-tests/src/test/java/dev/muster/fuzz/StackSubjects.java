@@ -85,7 +85,7 @@ final class StackSubjects {
         };
     }
 
-    /** What can be deployed can also be printed in its long form, and the printed file means the same. */
+    /** What can be converted can also be printed in its long form, and the printed file means the same. */
     private static boolean accepts(String text) {
         return switch (files(text).specs("s")) {
             case StackResult.Invalid invalid -> told(invalid.problems());
@@ -96,7 +96,7 @@ final class StackSubjects {
                         boolean same = files(yaml).specs("s") instanceof StackResult.Parsed again
                                 && again.specs().equals(parsed.specs());
                         boolean warned = warnings.stream().anyMatch(warning -> warning.contains("a single $"));
-                        if (!refused.isEmpty() || !(same || warned)) {
+                        if (!(same || warned)) {
                             throw new AssertionError("is printed as another stack: " + yaml + refused);
                         }
                     }

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 /** Finds what the managers of every cluster would refuse in a new stack, and its place in the files. */
 public final class ManagerRules {
 
+    /** Finding a place reads the whole object, and more problems than this are not shown. */
+    private static final int MAX_PROBLEMS = 50;
+
     private ManagerRules() {}
 
     /** Adds the problems of the specs, which were converted from the merged files. */
@@ -31,7 +34,9 @@ public final class ManagerRules {
         var namespace = new Namespace(specs.getNamespace());
         var places = new Places(namespace, stack);
         String scope = "(?<=[ '])" + Pattern.quote(namespace.scope(""));
-        found.forEach(problem -> problems.add(places.of(problem).orElse(stack.at()), problem.replaceAll(scope, "")));
+        found.stream()
+                .limit(MAX_PROBLEMS)
+                .forEach(problem -> problems.add(places.of(problem).orElse(stack.at()), problem.replaceAll(scope, "")));
     }
 
     private record User(String service, PortConfig port) {}
