@@ -52,11 +52,16 @@ test("without a majority it says since when, where else to look, and that nothin
   await says("This manager hears no other one since");
   await says("2 of 3 managers do not answer");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isDisabled());
+  await page.locator("body.stale #live", { hasText: "as of" }).waitFor();
+  await page.getByRole("link", { name: "Health", exact: true }).click();
+  await page.getByRole("heading", { name: "1 of 3 managers answers." }).waitFor();
+  assert.equal(await page.getByRole("row", { name: /does not answer/ }).count(), 2);
+  await page.goBack();
   const other = page.locator("#standing a").first();
   assert.match((await other.getAttribute("href")) ?? "", /^https:\/\/.*:9377$/);
   next("start both");
   await saysNothing();
-  await page.locator("[data-ask]:not([disabled])").first().waitFor();
+  await page.locator("#ask-scale:not([disabled])").waitFor();
 });
 
 test("when its own manager is gone the page stays, names the others, and goes on when it is back", async () => {

@@ -11,7 +11,7 @@
   <button class="menu" popovertarget="nav">Menu</button>
   <nav id="nav" popover aria-label="Pages">
     <a href="/" aria-current="${frame.page().isEmpty() ? "page" : null}" data-go="o">Overview</a>
-    <a href="/services" aria-current="${frame.page().equals("services") ? "page" : null}" data-go="s">Services@if(frame.services() > 0) <i class="m bad"></i><b>${frame.services()}<span class="vh"> need you</span></b>@endif</a>
+    <a href="/services" aria-current="${frame.page().equals("services") ? "page" : null}" data-go="s">Services@if(frame.services() > 0) <i class="m bad"></i><b>${frame.services()}<span class="vh"> need attention</span></b>@endif</a>
     <a href="/nodes" aria-current="${frame.page().equals("nodes") ? "page" : null}" data-go="n">Nodes@if(frame.nodes() > 0) <i class="m bad"></i><b>${frame.nodes()}<span class="vh"> down</span></b>@endif</a>
     <a href="/stacks" aria-current="${frame.page().equals("stacks") ? "page" : null}" data-go="t">Stacks</a>
     <a href="/logs" aria-current="${frame.page().equals("logs") ? "page" : null}" data-go="l">Logs</a>
@@ -23,7 +23,7 @@
     @if(frame.may(UserRole.ADMIN))<a href="/users" aria-current="${frame.page().equals("users") ? "page" : null}">Users</a>
     <a href="/audit" aria-current="${frame.page().equals("audit") ? "page" : null}">Audit</a>@endif
   </nav>
-  <p class="now" title="This page follows the cluster. Served by ${frame.host()}."><span id="live">live</span> <time datetime="${frame.now().exact()}">${frame.now().clock()}</time> <span>UTC</span></p>
+  <p class="now" title="This page follows the cluster. Served by ${frame.host()}."><span id="live">${frame.standing().closed() ? "as of" : "live"}</span> <time datetime="${frame.now().exact()}">${frame.now().clock()}</time> <span>UTC</span></p>
 </header>
 @template.standing(standing = frame.standing())
 <main id="main" data-title="${frame.say().title()} · ${frame.cluster()}" data-mark="${frame.say().mark().css()}">

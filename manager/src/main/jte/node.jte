@@ -24,7 +24,7 @@
     @endfor
     </tbody>
   </table>
-  @if(view.more() > 0)<p class="soft">${view.more()} more, all as wished</p>@endif
+  @if(view.more() > 0)<p class="soft">${view.more()} more are not shown</p>@endif
   </div>
   @endif
 </section>

@@ -49,6 +49,6 @@
 @endif
 <section class="part">
   <header><h2>Managers</h2></header>
-  <p>${view.managers()} <span class="soft">${view.standing()}</span></p>
+  @if(frame.standing().closed())<p>There is no majority, and no leader. <a href="/health">See which managers answer</a></p>@else<p>${view.managers()} <span class="soft">${view.standing()}</span></p>@endif
 </section>
 `)

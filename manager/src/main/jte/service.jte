@@ -47,7 +47,7 @@
     </tbody>
   </table>
 </section>
-@if(view.more() > 0)<section class="part"><header></header><p class="soft">${view.more()} more slots, all as wished</p></section>@endif
+@if(view.more() > 0)<section class="part"><header></header><p class="soft">${view.more()} more slots are not shown</p></section>@endif
 @if(!view.use().charts().isEmpty())
 <section class="part">
   <header><h2>Use</h2><p>of each task in the last 15 minutes@if(view.use().left() > 0), of those that use most@endif</p></header>

@@ -4,6 +4,6 @@
   <i class="m ${standing.mark().css()}"></i>
   <div>
     <p role="status"><b>${standing.sentence()}</b> <span>${standing.more()}</span></p>
-    @if(!standing.others().isEmpty())<p>This page on other managers: @for(var other : standing.others())<a data-other href="${other.address()}">${other.name()}</a> @endfor</p>@endif
+    @if(!standing.others().isEmpty())<p>This page on other managers, each with its own sign-in: @for(var other : standing.others())<a data-other href="${other.address()}">${other.name()}</a> @endfor</p>@endif
   </div>
 </aside>

@@ -94,10 +94,11 @@ async function refresh() {
       }
     }
     failures = 0;
-    document.body.classList.remove('stale');
+    const old = document.getElementById('standing')?.dataset.closed === 'true';
+    document.body.classList.toggle('stale', old);
     showBack();
     const live = document.getElementById('live');
-    if (live) live.textContent = 'live';
+    if (live) live.textContent = old ? 'as of' : 'live';
   } catch {
     if (mine !== underWay) return;
     stale();

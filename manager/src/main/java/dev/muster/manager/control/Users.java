@@ -29,6 +29,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -212,6 +213,17 @@ public final class Users {
      * @param known whether the browser was signed in as this user before; if so, guesses by others do not delay it
      */
     public SignIn signIn(String name, String password, String address, boolean known) {
+        var outcome = check(transactions::read, name, password, address, known);
+        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(signedIn(user, address))) : outcome;
+    }
+
+    /** The same for a manager that has no leader: it uses the accounts that it knows, and stores nothing. */
+    public SignIn signInLocally(String name, String password, String address, boolean known) {
+        var outcome = check(transactions::afterwards, name, password, address, known);
+        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(user)) : outcome;
+    }
+
+    private SignIn check(Supplier<ClusterState> state, String name, String password, String address, boolean known) {
         var now = clock.instant();
         var delay = known ? Duration.ZERO : delays.wait(name, address, now);
         if (delay.isPositive()) {
@@ -220,7 +232,7 @@ public final class Users {
         if (password.length() > LONGEST_PASSWORD || !NAME.matcher(name).matches()) {
             return new SignIn.Unknown();
         }
-        var user = transactions.read().userNamed(name).filter(MetricsTokens::isPerson);
+        var user = state.get().userNamed(name).filter(MetricsTokens::isPerson);
         var right = passwords.check(password, user.map(User::getPassword));
         if (right.isEmpty()) {
             return new SignIn.Later(WHEN_BUSY);
@@ -231,7 +243,7 @@ public final class Users {
             return new SignIn.Unknown();
         }
         delays.succeeded(name, address);
-        return new SignIn.Known(shown(signedIn(user.orElseThrow(), address)));
+        return new SignIn.Known(user.orElseThrow());
     }
 
     private User signedIn(User user, String address) {

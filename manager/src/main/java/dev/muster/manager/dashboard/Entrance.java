@@ -68,10 +68,15 @@ final class Entrance {
 
     private Sessions.Halves byPassword(Exchange exchange, String name, String password) {
         people.requireDoor(exchange);
-        SignIn outcome = sight.control()
-                .get()
-                .users()
-                .signIn(name, password, people.address(exchange), sessions.knows(exchange, name));
+        var users = sight.control().get().users();
+        String address = people.address(exchange);
+        boolean local = !sight.contact().get().outage().isEmpty();
+        SignIn outcome = local
+                ? users.signInLocally(name, password, address, sessions.knows(exchange, name))
+                : users.signIn(name, password, address, sessions.knows(exchange, name));
+        if (local && outcome instanceof SignIn.Known) {
+            note(name, address);
+        }
         return switch (outcome) {
             case SignIn.Known known -> sessions.start(known.user());
             case SignIn.Unknown _ -> throw new HttpFailure(401, "the name or the password is wrong");

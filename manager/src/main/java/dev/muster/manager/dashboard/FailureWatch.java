@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.dashboard.view.Endings;
 import dev.muster.manager.dashboard.view.Failures;
@@ -81,8 +82,10 @@ public final class FailureWatch implements AutoCloseable {
     }
 
     private void begin(ClusterState state) {
-        for (TaskState failed : new TaskState[] {TaskState.TASK_FAILED, TaskState.TASK_REJECTED}) {
-            state.tasksObserved(failed)
+        for (TaskState failed :
+                new TaskState[] {TaskState.TASK_FAILED, TaskState.TASK_REJECTED, TaskState.TASK_COMPLETE}) {
+            state.tasksObserved(failed).stream()
+                    .filter(task -> Endings.isFailure(state, task))
                     .forEach(task -> note(
                             state, task, Timestamps.instant(task.getStatus().getTimestamp())));
         }
@@ -106,9 +109,9 @@ public final class FailureWatch implements AutoCloseable {
                 : update.touched().ids(Kind.KIND_TASK);
         for (String id : tasks) {
             after.task(id)
-                    .filter(Endings::isFailure)
+                    .filter(task -> Endings.isFailure(after, task))
                     .filter(_ ->
-                            update.before().task(id).filter(Endings::isFailure).isEmpty())
+                            update.before().task(id).filter(TaskStates::ended).isEmpty())
                     .ifPresent(task -> note(after, task, clock.instant()));
         }
     }

@@ -99,7 +99,7 @@ final class Pages {
                                         write(out -> JtenodeGenerated.render(out, null, frame.apply(view.say()), view)))
                                 .orElseThrow(() -> new HttpFailure(404, "There is no node " + name));
             case "health" -> {
-                HealthView view = HealthView.of(moment);
+                HealthView view = HealthView.of(moment, standing);
                 yield write(out -> JtehealthGenerated.render(out, null, frame.apply(view.say()), view));
             }
             case "logs" -> {

@@ -40,6 +40,7 @@ final class Attendance {
             return Optional.of(new Absence(
                     0,
                     voters.stream().mapToInt(Set::size).max().orElse(0),
+                    Set.of(),
                     "the other managers have not let this one in yet: first they must be able to reach it at its"
                             + " address, on both ports (2377/tcp and 2378/tcp by default)"));
         }
@@ -49,7 +50,9 @@ final class Attendance {
         silent.removeAll(answering(silent));
         boolean majority = voters.stream()
                 .allMatch(set -> 2 * set.stream().filter(silent::contains).count() < set.size());
-        return majority ? Optional.empty() : Optional.of(new Absence(all - silent.size(), all, text(silent, all)));
+        return majority
+                ? Optional.empty()
+                : Optional.of(new Absence(all - silent.size(), all, Set.copyOf(silent), text(silent, all)));
     }
 
     private Set<String> answering(Set<String> members) {

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.CreateUserRequest;
 import dev.muster.api.Mount;
 import dev.muster.api.User;
 import dev.muster.http.HttpFailure;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Access to the dashboard, and the contents of its pages. */
@@ -217,5 +219,27 @@ class DashboardTest {
                     .doesNotContain("<script", "<img", "<b onclick", "hidden-value");
         }
         assertThat(look("/services/web", session).answer()).contains("PASSWORD");
+    }
+
+    @Test
+    void anAccountSignsInWithoutAMajorityAndNothingIsWritten() {
+        var cut = new Managers();
+        cut.control
+                .users()
+                .create(CreateUserRequest.newBuilder()
+                        .setName("ann")
+                        .setRole("viewer")
+                        .setPassword("correct horse battery")
+                        .build());
+        cut.contact = new Standing.Contact("n1", Optional.of(cut.now), 1, 3, Set.of(), "2 of 3 managers do not answer");
+        long version = cut.state().version();
+        Dashboard alone = cut.manager();
+        var login = Managers.ask(
+                alone, "POST", "/login", Map.of(), "{\"name\": \"ann\", \"password\": \"correct horse battery\"}");
+        assertThat(Managers.look(alone, Managers.session(login)).answer()).contains("role viewer");
+        assertThat(cut.state().version()).isEqualTo(version);
+        assertThat(Managers.ask(alone, "POST", "/login", Map.of(), "{\"name\": \"ann\", \"password\": \"wrong\"}")
+                        .answer())
+                .contains("is wrong");
     }
 }

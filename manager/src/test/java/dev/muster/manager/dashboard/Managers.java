@@ -36,6 +36,8 @@ final class Managers {
     final Sessions sessions;
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
+    Standing.Contact contact = Standing.Contact.led("n1");
+
     final Control control = Control.of(
             log,
             log.states(),
@@ -86,7 +88,7 @@ final class Managers {
                         Map::of,
                         () -> control,
                         "host",
-                        () -> Standing.Contact.led("n1"),
+                        () -> contact,
                         this::now),
                 codes,
                 own,

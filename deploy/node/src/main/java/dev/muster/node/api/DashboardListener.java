@@ -33,6 +33,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The dashboard's port, served by one manager. One thread opens and updates it, any thread may read. */
@@ -109,6 +110,7 @@ final class DashboardListener implements AutoCloseable {
                 manager.leaderless(),
                 absence.map(Absence::answering).orElse(0),
                 absence.map(Absence::all).orElse(0),
+                absence.map(Absence::silent).orElse(Set.of()),
                 absence.map(Absence::text).orElse(""));
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a service does not run as wished: the last task that failed, how often it did, and what was changed before. Pure.
+ * Why a service is not healthy: the last task that failed, how often it did, and what was changed before. Pure.
  *
  * @param task the task whose last log lines may explain more
  * @param where {@code slot 2 on larch, ended 20 s ago}
@@ -27,25 +27,25 @@ public record Diagnosis(String task, String where, String what, String hint) {
         if (!health.mark().isTrouble()) {
             return Optional.empty();
         }
-        return state.tasksByService(service.getId()).stream()
-                .filter(Endings::isFailure)
-                .max(Comparator.comparing(
-                        task -> Timestamps.instant(task.getStatus().getTimestamp())))
-                .map(task -> of(moment, service, health, task));
+        Optional<SlotHealth> slot = ServiceHealth.failing(ServiceHealth.slots(state, service, moment.now()));
+        // A paused update may have left the old task running.
+        return slot.flatMap(SlotHealth::last)
+                .or(() -> state.tasksByService(service.getId()).stream()
+                        .filter(task -> task.getRevision() == service.getRevision() && Endings.isFailure(state, task))
+                        .max(Comparator.comparing(
+                                task -> Timestamps.instant(task.getStatus().getTimestamp()))))
+                .map(task -> of(
+                        moment,
+                        service,
+                        health,
+                        task,
+                        slot.map(SlotHealth::times).orElse(1L)));
     }
 
-    private static Diagnosis of(Moment moment, Service service, ServiceHealth health, Task task) {
+    private static Diagnosis of(Moment moment, Service service, ServiceHealth health, Task task, long times) {
         ClusterState state = moment.state();
         String node = Place.hostname(state, task.getNodeId());
-        long kept = state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
-                .filter(Endings::isFailure)
-                .count();
-        long times = Math.max(
-                kept,
-                state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
-                        .mapToLong(one -> one.getRestarts().getTotal())
-                        .max()
-                        .orElse(0));
+
         String age = new Age(Timestamps.instant(task.getStatus().getTimestamp()), moment.now()).text();
         return new Diagnosis(
                 task.getId(),

@@ -4,8 +4,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
-import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.control.Counts;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
@@ -80,9 +79,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
     private static Optional<String> heldBy(ClusterState state, Node leaving, Service service) {
         return state.tasksByNode(leaving.getId()).values().stream()
                 .filter(task -> TaskStates.active(task) && task.getServiceId().equals(service.getId()))
-                .flatMap(
-                        task -> HomeVolumes.exclusive(service.getSpec(), state.revision(task), task.getSlot()).stream())
-                .filter(volume -> state.nodesWithVolume(volume).contains(leaving.getId()))
+                .flatMap(task -> Failover.volume(state, service, task).stream())
                 .findFirst();
     }
 
@@ -100,16 +97,17 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                     "stays down until " + leaving.getDescription().getHostname() + " is back: its volume "
                             + volume.get() + " is there");
         }
-        var constraints =
-                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
-        boolean elsewhere = state.nodes().values().stream()
-                .anyMatch(node -> !node.getId().equals(leaving.getId())
-                        && Nodes.mark(node) == Mark.OK
-                        && constraints.matches(node));
-        if (!elsewhere) {
+        if (!Failover.restarts(service)) {
+            return new Effect(Mark.BAD, name, there, "stops: its restart policy is none");
+        }
+        var ready = state.nodes().values().stream()
+                .filter(node -> Nodes.mark(node) == Mark.OK)
+                .toList();
+        if (!Failover.hasRoom(
+                state, service, Failover.fitting(service.getSpec().getTask(), ready), leaving.getId(), there)) {
             return new Effect(Mark.BAD, name, there, "stops: no other node that takes tasks fits it");
         }
-        long all = ServiceHealth.of(state, service).running();
+        long all = Counts.of(state, service).getRunning();
         return new Effect(
                 Mark.RUN,
                 name,

@@ -1,7 +1,10 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.RestartPolicy;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.state.ClusterState;
 
 /** How tasks end, in words. Pure. */
@@ -24,9 +27,17 @@ public final class Endings {
         };
     }
 
-    /** Whether the task ended in a way that needs attention. */
-    public static boolean isFailure(Task task) {
-        TaskState state = task.getStatus().getState();
-        return state == TaskState.TASK_FAILED || state == TaskState.TASK_REJECTED;
+    /** Whether the task ended in a way that needs attention. Exit code 0 does, if the task was meant to run for ever. */
+    public static boolean isFailure(ClusterState state, Task task) {
+        return switch (task.getStatus().getState()) {
+            case TASK_FAILED, TASK_REJECTED -> true;
+            case TASK_COMPLETE ->
+                task.getDesiredState() != TaskState.TASK_REMOVE
+                        && state.service(task.getServiceId())
+                                .filter(service -> !Mode.of(service).job()
+                                        && RestartRule.policy(service).getCondition() == RestartPolicy.Condition.ANY)
+                                .isPresent();
+            default -> false;
+        };
     }
 }

@@ -43,7 +43,7 @@ public record Frame(
                 name,
                 page,
                 host,
-                new Age(now, now),
+                new Age(standing.asOf().orElse(now), now),
                 role,
                 moment.services().stream()
                         .filter(service -> service.mark().isTrouble())
@@ -52,7 +52,20 @@ public record Frame(
                         .filter(node -> Nodes.mark(node).isTrouble())
                         .count(),
                 state.users().values().stream().anyMatch(MetricsTokens::isPerson),
-                say,
+                standing.say()
+                        .map(outage -> page.isEmpty() || page.equals("health") ? outage : dated(say, standing, now))
+                        .orElse(say),
                 standing);
+    }
+
+    /** Old data must not read as good news of the present. */
+    private static Say dated(Say say, Standing standing, Instant now) {
+        return say.mark() == Mark.OK
+                ? new Say(
+                        Mark.NOT,
+                        "As of " + new Age(standing.asOf().orElse(now), now).clock() + ": " + say.sentence(),
+                        say.more(),
+                        say.title())
+                : say;
     }
 }

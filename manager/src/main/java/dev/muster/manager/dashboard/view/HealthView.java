@@ -34,13 +34,13 @@ public record HealthView(
 
     public record Certificate(String name, Mark mark, Age end) {}
 
-    public static HealthView of(Moment moment) {
+    public static HealthView of(Moment moment, Standing standing) {
         ClusterState state = moment.state();
         List<Manager> managers = state.managers().values().stream()
                 .sorted(Comparator.comparing((Node node) -> answers(node))
                         .thenComparing(node -> !node.getManagerStatus().getLeader())
                         .thenComparing(node -> node.getDescription().getHostname()))
-                .map(node -> manager(moment, node))
+                .map(node -> manager(moment, node, standing))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         return new HealthView(
@@ -63,13 +63,22 @@ public record HealthView(
         return node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE;
     }
 
-    private static Manager manager(Moment moment, Node node) {
-        String says = node.getManagerStatus().getLeader() ? "leads" : "follows";
+    private static Manager manager(Moment moment, Node node, Standing standing) {
+        // Without a majority, nobody can store that a manager has stopped answering.
+        boolean answers = standing.closed()
+                ? standing.contact().answering() > 0
+                        && !standing.contact()
+                                .silent()
+                                .contains(node.getManagerStatus().getRaftMemberId())
+                : answers(node);
+        String says = standing.closed()
+                ? "answers, without a leader"
+                : node.getManagerStatus().getLeader() ? "leads" : "follows";
         return new Manager(
                 node.getId(),
                 node.getDescription().getHostname(),
-                answers(node) ? Mark.OK : Mark.BAD,
-                answers(node) ? says : "does not answer",
+                !answers ? Mark.BAD : standing.closed() ? Mark.WARN : Mark.OK,
+                answers ? says : "does not answer",
                 node.getManagerStatus().getAddress(),
                 node.getDescription().getEngineVersion(),
                 Meter.of(moment.state(), moment.usage(), node).disk());

@@ -26,6 +26,8 @@ public record Moment(
                     (ServiceHealth one) -> one.mark() != Mark.BAD)
             .thenComparing(one -> one.mark() != Mark.WARN)
             .thenComparing(one -> one.mark() != Mark.RUN)
+            .thenComparing(one -> !one.isShort())
+            .thenComparing(one -> one.mark() != Mark.OK)
             .thenComparing(ServiceHealth::name);
 
     public static Moment of(ClusterState state, UsageView usage, Instant now) {
@@ -40,7 +42,9 @@ public record Moment(
                 .filter(service -> !service.getPendingDelete())
                 .map(service -> {
                     ServiceHealth before = known.get(service.getId());
-                    return before != null && isUnchanged(service, later) ? before : ServiceHealth.of(later, service);
+                    return before != null && then.isBefore(before.validUntil()) && isUnchanged(service, later)
+                            ? before
+                            : ServiceHealth.of(later, service, then);
                 })
                 .sorted(TROUBLE_FIRST)
                 .toList();

@@ -61,8 +61,11 @@ public record Overview(
             unknown.add("group=" + grouping.by());
         }
         String lit = query.text("service");
+        Say say = Situation.of(moment).say();
+        // A service that restarts over and over is down, although some of its tasks run at times.
+        boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD);
         return new Overview(
-                Situation.of(moment).say(),
+                bad ? new Say(Mark.BAD, say.sentence(), say.more(), say.title()) : say,
                 problems.stream().limit(MOST_PROBLEMS).toList(),
                 updates(moment),
                 small ? Optional.of(Roll.of(moment, lit, !query.text("all").isEmpty())) : Optional.empty(),
@@ -91,13 +94,14 @@ public record Overview(
         Service service = moment.state().service(health.id()).orElseThrow();
         boolean fails = service.hasPreviousSpec()
                 && moment.state().tasksByService(health.id()).stream()
-                        .anyMatch(task -> Endings.isFailure(task) && task.getRevision() == service.getRevision());
+                        .anyMatch(task ->
+                                Endings.isFailure(moment.state(), task) && task.getRevision() == service.getRevision());
         return new Problem(
                 new Age(health.since(), moment.now()),
                 health.mark(),
                 health.name(),
                 "/services/" + health.name(),
-                "runs " + health.running() + " of " + health.desired(),
+                "has " + health.counts(),
                 health.reason(),
                 fails ? ServiceView.fields(service) : Map.of(),
                 fails ? ServiceView.previous(service) : "");
@@ -116,17 +120,14 @@ public record Overview(
         } else {
             down.forEach(node -> problems.add(down(node, now)));
         }
-        for (Node node : state.managers().values()) {
-            if (!Nodes.mark(node).isTrouble()
-                    && node.getManagerStatus().getReachability() == Reachability.REACHABILITY_UNREACHABLE) {
-                problems.add(new Problem(
-                        new Age(Timestamps.instant(node.getMeta().getUpdatedAt()), now),
-                        Mark.WARN,
-                        node.getDescription().getHostname(),
-                        "/nodes/" + node.getId(),
-                        "does not answer as a manager",
-                        "Its containers run on."));
-            }
+        for (Node node : silentManagers(state)) {
+            problems.add(new Problem(
+                    new Age(Timestamps.instant(node.getMeta().getUpdatedAt()), now),
+                    Mark.WARN,
+                    node.getDescription().getHostname(),
+                    "/nodes/" + node.getId(),
+                    "does not answer as a manager",
+                    "If its host is down, its tasks move when its heartbeats are overdue."));
         }
         return problems;
     }
@@ -202,6 +203,14 @@ public record Overview(
                 .map(node -> node.getDescription().getHostname() + " leads.")
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The managers that do not answer, except those that are known to be down. */
+    static List<Node> silentManagers(ClusterState state) {
+        return state.managers().values().stream()
+                .filter(node -> !Nodes.mark(node).isTrouble()
+                        && node.getManagerStatus().getReachability() == Reachability.REACHABILITY_UNREACHABLE)
+                .toList();
     }
 
     static long answering(ClusterState state) {

@@ -76,7 +76,7 @@ public record Place(String name, Optional<Now> now, List<Former> former, String 
     private static Now now(Moment moment, Task task, List<Task> former) {
         ClusterState state = moment.state();
         var status = task.getStatus();
-        Roll.Dot dot = dot(task, former);
+        Roll.Dot dot = dot(state, task, former);
         String image = state.revision(task).getTask().getContainer().getImage();
         var usage = moment.usage().task(task);
         return new Now(
@@ -100,12 +100,12 @@ public record Place(String name, Optional<Now> now, List<Former> former, String 
     }
 
     /** The dot for a task, given its predecessors. A task that keeps restarting is shown as failed, not as starting. */
-    static Roll.Dot dot(Task task, Collection<Task> former) {
+    static Roll.Dot dot(ClusterState state, Task task, Collection<Task> former) {
         Roll.Dot dot = Roll.dot(task);
         boolean afterFailure = former.stream()
                 .filter(before -> !TaskStates.active(before) && before.getRevision() == task.getRevision())
                 .min(NEWEST_FIRST)
-                .filter(Endings::isFailure)
+                .filter(before -> Endings.isFailure(state, before))
                 .isPresent();
         boolean waits = task.getStatus().getState() == TaskState.TASK_PENDING
                 && !task.getStatus().getErr().isEmpty();
@@ -121,7 +121,8 @@ public record Place(String name, Optional<Now> now, List<Former> former, String 
     }
 
     private static String summary(ClusterState state, List<Task> former) {
-        long failed = former.stream().filter(Endings::isFailure).count();
+        long failed =
+                former.stream().filter(task -> Endings.isFailure(state, task)).count();
         if (failed > 0) {
             return failed + " failed";
         }

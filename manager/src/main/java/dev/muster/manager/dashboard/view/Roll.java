@@ -4,6 +4,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
@@ -77,7 +78,7 @@ public record Roll(List<Column> columns, List<Row> rows, List<String> total, int
         for (var slot : state.slots(service.id()).values()) {
             for (Task task : slot.values()) {
                 if (ended || TaskStates.active(task)) {
-                    Dot dot = TaskStates.active(task) ? Place.dot(task, slot.values()) : dot(task);
+                    Dot dot = TaskStates.active(task) ? Place.dot(state, task, slot.values()) : dot(task);
                     byNode.computeIfAbsent(task.getNodeId(), _ -> new ArrayList<>())
                             .add(dot);
                 }
@@ -105,15 +106,33 @@ public record Roll(List<Column> columns, List<Row> rows, List<String> total, int
     private static Column column(Moment moment, Node node) {
         boolean down = node.getStatus().getState() == NodeState.NODE_DOWN;
         String since = new Age(Timestamps.instant(node.getStatus().getSince()), moment.now()).minute();
-        boolean moved = moment.state().load(node.getId()).activeTasks() == 0;
+
         return new Column(
                 node.getId(),
                 node.getDescription().getHostname(),
                 role(node),
                 Nodes.mark(node),
                 Nodes.says(node),
-                down ? "down since " + since + (moved ? ", its tasks moved" : "") : "",
+                down ? "down since " + since + moved(moment.state(), node) : "",
                 Meter.of(moment.state(), moment.usage(), node));
+    }
+
+    /** What became of the tasks that were lost with a node, as far as they are still known. */
+    private static String moved(ClusterState state, Node node) {
+        Map<Boolean, Long> replaced = state.tasksByNode(node.getId()).values().stream()
+                .filter(task -> task.getSlot() > 0 && task.getDesiredState() != TaskState.TASK_REMOVE)
+                .filter(task -> !TaskStates.ended(task) || task.getStatus().getState() == TaskState.TASK_ORPHANED)
+                .collect(Collectors.partitioningBy(
+                        task -> state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
+                                .anyMatch(other -> TaskStates.active(other)
+                                        && other.getStatus().getState() == TaskState.TASK_RUNNING
+                                        && !other.getNodeId().equals(node.getId())),
+                        Collectors.counting()));
+        long left = replaced.getOrDefault(false, 0L);
+        if (left > 0) {
+            return ", " + Words.count(left, "task has", "tasks have") + " not moved";
+        }
+        return replaced.getOrDefault(true, 0L) > 0 ? ", its tasks moved" : "";
     }
 
     private static List<String> total(UsageView usage, List<Node> nodes) {

@@ -1,156 +1,173 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
-import dev.muster.api.Task;
-import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.Counts;
+import dev.muster.manager.dashboard.view.SlotHealth.Kind;
+import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Whether a service runs as wished and, if not, why and since when. Pure.
+ * Whether a service is healthy and, if not, why and since when. Its mark is never {@link Mark#OK} while fewer tasks run
+ * than desired. Pure.
  *
+ * @param running for a job, also the tasks that have completed
  * @param since when the trouble began; when the service was created if there is none
- * @param reason a sentence; empty if all is as wished
+ * @param reason a sentence; empty if there is no trouble
+ * @param status in a word or two: {@code healthy}, {@code starting}
+ * @param validUntil when this changes by the passing of time alone
  */
 public record ServiceHealth(
-        String id, String name, long running, long desired, Mark mark, Instant since, String reason, boolean updating) {
+        String id,
+        String name,
+        long running,
+        long desired,
+        Mark mark,
+        Instant since,
+        String reason,
+        boolean updating,
+        String status,
+        Instant validUntil) {
+    /** How long tasks may be missing without a reason: they are created just after the service is changed. */
+    private static final Duration CREATION = Duration.ofSeconds(10);
 
-    private static final Comparator<Task> BY_AGE =
-            Comparator.comparing(task -> Timestamps.instant(task.getMeta().getCreatedAt()));
+    private record Trouble(Instant since, String reason) {}
 
-    /** The relevant tasks: those of places where nothing is running. */
-    private record Missing(List<Task> waiting, List<Task> starting, List<Task> failed, int ended) {}
-
-    public static ServiceHealth of(ClusterState state, Service service) {
+    public static ServiceHealth of(ClusterState state, Service service, Instant now) {
+        List<SlotHealth> slots = slots(state, service, now);
         ServiceCounts counts = Counts.of(state, service);
-        boolean job = service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
-        Missing missing = missing(state, service);
-        long running = job ? counts.getCompleted() + counts.getRunning() : counts.getRunning();
-        boolean shortOf = !missing.waiting.isEmpty()
-                || !missing.failed.isEmpty()
-                || !service.getEndpoint().getErr().isEmpty()
-                || (running + missing.ended < counts.getDesired() && missing.starting.isEmpty());
+        boolean job = Mode.of(service).job();
+        long running = counts.getRunning() + counts.getCompleted();
+        long ended = job ? 0 : of(slots, Kind.ENDED).count();
+        long desired = Mode.of(service).perNode()
+                ? Math.max(counts.getDesired(), slots.size())
+                : Replicas.slots(service.getSpec());
+        boolean starting = of(slots, Kind.STARTING).findAny().isPresent();
         boolean updating = service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING
                 || service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
-        Optional<String> remark = paused(service).or(() -> complaint(state, service));
+        boolean missing = running + ended < desired;
+        Instant changed = Timestamps.instant(service.getMeta().getUpdatedAt());
+        boolean unexplained = missing && !starting && !(job && counts.getRunning() > 0);
+        boolean overdue = unexplained && !now.isBefore(changed.plus(CREATION));
+        Optional<Trouble> trouble = trouble(state, service, slots, now)
+                .or(() -> overdue
+                        ? Optional.of(new Trouble(lastChange(state, service), "fewer tasks run than desired"))
+                        : Optional.empty());
         Mark mark;
-        if (shortOf) {
-            mark = running == 0 ? Mark.BAD : Mark.WARN;
-        } else if (remark.isPresent()) {
-            mark = Mark.WARN;
-        } else if (updating || !missing.starting.isEmpty()) {
+        String status;
+        if (trouble.isPresent()) {
+            mark = desired > 0 && running == of(slots, Kind.RESTARTING).count() ? Mark.BAD : Mark.WARN;
+            status = "in trouble";
+        } else if (updating || starting || missing) {
             mark = Mark.RUN;
-        } else if (missing.ended > 0 && running == 0) {
+            status = updating ? "updating" : job ? "in progress" : "starting";
+        } else if (ended > 0 || desired == 0) {
             mark = Mark.OFF;
+            status = ended == 0 ? "stopped" : running == 0 ? "finished" : "partly finished";
         } else {
             mark = Mark.OK;
+            status = !job ? "healthy" : counts.getRunning() > 0 ? "in progress" : "complete";
         }
+        Instant validUntil = Stream.concat(
+                        of(slots, Kind.RESTARTING).map(slot -> SlotHealth.healthyAt(slot.task())),
+                        Stream.of(unexplained && !overdue ? changed.plus(CREATION) : Instant.MAX))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
         return new ServiceHealth(
                 service.getId(),
                 service.getSpec().getAnnotations().getName(),
                 running,
-                counts.getDesired(),
+                desired,
                 mark,
-                since(service, missing, mark),
-                mark.isTrouble() ? reason(service, missing, remark) : "",
-                updating);
+                trouble.map(Trouble::since)
+                        .orElse(Timestamps.instant(service.getMeta().getCreatedAt())),
+                trouble.map(one -> Words.sentence(one.reason())).orElse(""),
+                updating,
+                status,
+                validUntil);
     }
 
-    private static Optional<String> paused(Service service) {
+    /** Whether fewer tasks run than desired. */
+    boolean isShort() {
+        return running < desired;
+    }
+
+    /** {@code 2 of 3 running}. */
+    String counts() {
+        return running + " of " + desired + " running";
+    }
+
+    static List<SlotHealth> slots(ClusterState state, Service service, Instant now) {
+        return state.slots(service.getId()).values().stream()
+                .flatMap(slot -> SlotHealth.of(state, service, slot.values(), now).stream())
+                .toList();
+    }
+
+    private static Stream<SlotHealth> of(List<SlotHealth> slots, Kind kind) {
+        return slots.stream().filter(slot -> slot.kind() == kind);
+    }
+
+    /** The slot that has been failing for the longest time. */
+    static Optional<SlotHealth> failing(List<SlotHealth> slots) {
+        return Stream.concat(of(slots, Kind.FAILING), of(slots, Kind.RESTARTING))
+                .min(Comparator.comparing(SlotHealth::since));
+    }
+
+    private static Optional<Trouble> trouble(ClusterState state, Service service, List<SlotHealth> slots, Instant now) {
+        if (!service.getEndpoint().getErr().isEmpty()) {
+            return Optional.of(new Trouble(
+                    Timestamps.instant(service.getMeta().getUpdatedAt()),
+                    service.getEndpoint().getErr()));
+        }
+        return failing(slots)
+                .map(slot -> new Trouble(slot.since(), slot.failure(now)))
+                .or(() -> waiting(of(slots, Kind.WAITING).toList()))
+                .or(() -> paused(state, service))
+                .or(() -> warning(slots));
+    }
+
+    private static Optional<Trouble> waiting(List<SlotHealth> slots) {
+        return slots.stream()
+                .min(Comparator.comparing(SlotHealth::since))
+                .map(slot -> new Trouble(
+                        slot.since(),
+                        Words.count(slots.size(), "task waits", "tasks wait") + ": "
+                                + Words.obstacle(slot.task().getStatus().getErr())));
+    }
+
+    private static Optional<Trouble> paused(ClusterState state, Service service) {
         UpdateStatus status = service.getUpdateStatus();
         return status.getState() == UpdateStatus.State.PAUSED || status.getState() == UpdateStatus.State.ROLLBACK_PAUSED
-                ? Optional.of(status.getMessage())
+                ? Optional.of(new Trouble(
+                        Timestamps.instant(service.getMeta().getUpdatedAt()),
+                        UpdateView.message(state, status.getMessage())))
                 : Optional.empty();
     }
 
     /** A warning from a running task, for example that its log server is unreachable. */
-    private static Optional<String> complaint(ClusterState state, Service service) {
-        return state.slots(service.getId()).values().stream()
-                .flatMap(slot -> slot.values().stream())
-                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING
-                        && task.getDesiredState() == TaskState.TASK_RUNNING)
-                .map(task -> task.getStatus().getErr())
-                .filter(text -> !text.isEmpty())
-                .findFirst();
+    private static Optional<Trouble> warning(List<SlotHealth> slots) {
+        return of(slots, Kind.RUNNING)
+                .map(slot -> slot.task().getStatus())
+                .filter(status -> !status.getErr().isEmpty())
+                .findFirst()
+                .map(status -> new Trouble(Timestamps.instant(status.getTimestamp()), status.getErr()));
     }
 
-    private static Missing missing(ClusterState state, Service service) {
-        List<Task> waiting = new ArrayList<>();
-        List<Task> starting = new ArrayList<>();
-        List<Task> failed = new ArrayList<>();
-        int ended = 0;
-        for (var slot : state.slots(service.getId()).values()) {
-            Optional<Task> current = slot.values().stream()
-                    .filter(TaskStates::active)
-                    .max(Comparator.comparing(task -> task.getStatus().getState()));
-            TaskState now = current.map(task -> task.getStatus().getState()).orElse(TaskState.TASK_NEW);
-            if (now == TaskState.TASK_RUNNING) {
-                continue;
-            }
-            Optional<Task> last = slot.values().stream().max(BY_AGE);
-            if (current.isEmpty()
-                    && last.filter(task -> task.getStatus().getState() == TaskState.TASK_COMPLETE)
-                            .isPresent()) {
-                ended++;
-                continue;
-            }
-            Optional<Task> lastFailure = slot.values().stream()
-                    .filter(task -> task.getStatus().getState() == TaskState.TASK_FAILED
-                            || task.getStatus().getState() == TaskState.TASK_REJECTED)
-                    .max(BY_AGE);
-            if (current.isPresent() && now == TaskState.TASK_PENDING) {
-                waiting.add(current.get());
-            } else if (lastFailure.isPresent()) {
-                failed.add(lastFailure.get());
-            } else {
-                current.ifPresent(starting::add);
-            }
-        }
-        return new Missing(waiting, starting, failed, ended);
-    }
-
-    private static Instant since(Service service, Missing missing, Mark mark) {
-        var begun = new ArrayList<Instant>();
-        if (mark.isTrouble()) {
-            missing.waiting.forEach(
-                    task -> begun.add(Timestamps.instant(task.getMeta().getCreatedAt())));
-            missing.failed.forEach(task -> task.getFailuresList()
-                    .forEach(node -> node.getAtList().forEach(at -> begun.add(Timestamps.instant(at)))));
-            missing.failed.forEach(
-                    task -> begun.add(Timestamps.instant(task.getStatus().getTimestamp())));
-        }
-        return begun.stream()
-                .min(Comparator.naturalOrder())
-                .orElse(Timestamps.instant(service.getMeta().getCreatedAt()));
-    }
-
-    private static String reason(Service service, Missing missing, Optional<String> remark) {
-        if (!service.getEndpoint().getErr().isEmpty()) {
-            return Words.sentence(service.getEndpoint().getErr());
-        }
-        if (!missing.failed.isEmpty()) {
-            Task last = missing.failed.stream().max(BY_AGE).orElseThrow();
-            String where = last.getSlot() == 0 ? "A task" : "Slot " + last.getSlot();
-            String what = last.getStatus().getErr().isEmpty()
-                    ? last.getStatus().getMessage()
-                    : last.getStatus().getErr();
-            return Words.sentence(where + " fails: " + Words.failure(what));
-        }
-        if (!missing.waiting.isEmpty()) {
-            var status = missing.waiting.getFirst().getStatus();
-            String what = status.getErr().isEmpty() ? status.getMessage() : status.getErr();
-            return Words.sentence(
-                    Words.count(missing.waiting.size(), "task waits", "tasks wait") + ": " + Words.obstacle(what));
-        }
-        return Words.sentence(remark.orElse("fewer tasks run than wished"));
+    private static Instant lastChange(ClusterState state, Service service) {
+        return Stream.concat(
+                        Stream.of(service.getMeta()),
+                        state.tasksByService(service.getId()).stream().map(task -> task.getMeta()))
+                .map(meta -> Timestamps.instant(meta.getUpdatedAt()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 }

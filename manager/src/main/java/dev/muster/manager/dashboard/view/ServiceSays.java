@@ -1,6 +1,9 @@
 package dev.muster.manager.dashboard.view;
 
-/** The summary at the top of a service's page. Pure. */
+import java.util.List;
+import java.util.Optional;
+
+/** The summaries of one service, and of several. Pure. */
 final class ServiceSays {
     /** A longer reason is shown below the sentence, not in it. */
     private static final int LONGEST = 100;
@@ -9,18 +12,41 @@ final class ServiceSays {
 
     /** @param risk the effect of one more failure on the service's update; empty if there is none */
     static Say of(ServiceHealth health, String risk) {
-        String runs = health.name() + " runs " + health.running() + " of " + health.desired();
+        String runs = health.name() + " has " + health.counts();
+        String is = health.name() + " is " + health.status() + ".";
         return switch (health.mark()) {
             case BAD, WARN -> trouble(health, runs, risk);
-            case RUN -> new Say(Mark.RUN, health.name() + " is being changed.", others(health), runs);
-            case OFF, NOT -> new Say(Mark.OFF, health.name() + " has ended.", "Its tasks are not started again.", runs);
-            case OK ->
+            case RUN -> new Say(Mark.RUN, is, others(health), runs);
+            case OFF, NOT ->
                 new Say(
-                        Mark.OK,
-                        health.name() + " runs as wished.",
-                        Words.count(health.running(), "task runs.", "tasks run."),
-                        health.name());
+                        Mark.OFF,
+                        is,
+                        health.desired() == 0
+                                ? "No task is desired."
+                                : others(health) + " Tasks that end are not started again.",
+                        runs);
+            case OK -> new Say(Mark.OK, is, health.status().equals("healthy") ? others(health) : "", health.name());
         };
+    }
+
+    /** The summary of services of which none is in trouble; empty if all are healthy. */
+    static Optional<Say> unsettled(List<ServiceHealth> all) {
+        List<ServiceHealth> some = all.stream()
+                .filter(one -> one.mark() == Mark.RUN || one.isShort())
+                .toList();
+        if (some.isEmpty()) {
+            return Optional.empty();
+        }
+        ServiceHealth first = some.getFirst();
+        String statuses = String.join(
+                " or ", some.stream().map(ServiceHealth::status).distinct().toList());
+        return Optional.of(new Say(
+                first.mark(),
+                some.size() == 1
+                        ? first.name() + " is " + first.status() + ": " + first.counts() + "."
+                        : some.size() + " services are " + statuses + ".",
+                some.size() < all.size() ? "The other services are healthy." : "",
+                first.status()));
     }
 
     private static Say trouble(ServiceHealth health, String runs, String risk) {
@@ -33,11 +59,6 @@ final class ServiceSays {
     }
 
     private static String others(ServiceHealth health) {
-        if (health.running() == 0) {
-            return "No task runs.";
-        }
-        return health.running() >= health.desired()
-                ? "All tasks run."
-                : health.running() + " of " + health.desired() + " tasks run.";
+        return health.counts() + ".";
     }
 }

@@ -57,7 +57,7 @@ public record ServiceView(
     private static ServiceView of(
             Moment moment, Service service, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
         ClusterState state = moment.state();
-        ServiceHealth health = ServiceHealth.of(state, service);
+        ServiceHealth health = ServiceHealth.of(state, service, moment.now());
         List<Place> places = state.slots(service.getId()).values().stream()
                 .map(slot -> Place.of(moment, slot.values()))
                 .sorted(Comparator.comparing(place -> !place.isTrouble()))

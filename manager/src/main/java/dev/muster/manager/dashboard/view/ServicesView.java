@@ -7,6 +7,7 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,7 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
 
     /** The values of the state filter, with their display texts. */
     public static final Map<String, String> STATES =
-            Map.of("failing", "need you", "updating", "are being updated", "below", "are below their replicas");
+            Map.of("failing", "need attention", "updating", "are being updated", "below", "are below their replicas");
 
     /**
      * A service.
@@ -37,7 +38,7 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
     public record Row(
             ServiceHealth health,
             String stack,
-            String mode,
+            String status,
             String image,
             String reference,
             String ports,
@@ -142,17 +143,14 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
     }
 
     static Row row(Moment moment, ServiceHealth health, Service service) {
-        String mode = switch (service.getSpec().getModeCase()) {
-            case GLOBAL -> "one on each node";
-            case REPLICATED_JOB, GLOBAL_JOB -> "job";
-            default -> "as wished";
-        };
+        String status = health.status()
+                + (Mode.of(service).job() ? " (job)" : service.getSpec().hasGlobal() ? " (global)" : "");
         String image = service.getSpec().getTask().getContainer().getImage();
         Failures failures = moment.failures(health.id());
         return new Row(
                 health,
                 Stacks.of(service.getSpec().getAnnotations()),
-                mode,
+                status,
                 Images.name(image),
                 image,
                 ports(service.getEndpoint().getPortsList()),
@@ -181,20 +179,8 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
         List<ServiceHealth> troubled =
                 all.stream().filter(one -> one.mark().isTrouble()).toList();
         if (troubled.isEmpty()) {
-            long changing = all.stream().filter(one -> one.mark() == Mark.RUN).count();
-            return changing > 0
-                    ? new Say(
-                            Mark.RUN,
-                            Words.count(changing, "service is being changed.", "services are being changed."),
-                            "The others run as wished.",
-                            "services")
-                    : new Say(
-                            Mark.OK,
-                            all.size() == 1
-                                    ? "The service runs as wished."
-                                    : "All " + all.size() + " services run as wished.",
-                            "",
-                            "services");
+            return ServiceSays.unsettled(all)
+                    .orElseGet(() -> new Say(Mark.OK, "All services are healthy.", "", "services"));
         }
         boolean lost = troubled.stream().anyMatch(one -> one.mark() == Mark.BAD);
         String names =
@@ -202,12 +188,12 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
         return new Say(
                 lost ? Mark.BAD : Mark.WARN,
                 troubled.size() == 1
-                        ? names + " needs you."
-                        : troubled.size() + " of " + all.size() + " services need you.",
+                        ? names + " needs attention."
+                        : troubled.size() + " of " + all.size() + " services need attention.",
                 troubled.size() == 1
                         ? troubled.getFirst().reason()
                         : names + (troubled.size() > 3 ? " and " + (troubled.size() - 3) + " more" : "")
-                                + " do not run as wished.",
-                Words.count(troubled.size(), "service needs you", "services need you"));
+                                + " are not healthy.",
+                Words.count(troubled.size(), "service needs attention", "services need attention"));
     }
 }

@@ -14,21 +14,23 @@ import java.util.stream.Stream;
  *
  * @param nodes the total number of nodes
  * @param down names of the nodes with problems
+ * @param silent names of other managers that do not answer
  * @param shared a label that these nodes have in common
  * @param lacking services with fewer tasks than desired
  * @param unwell names of other services that need attention
- * @param changing services that are being changed
+ * @param unsettled the summary of services that are neither healthy nor in trouble
  * @param publishes whether any service publishes a port
  * @param unserved names of services with a published port that no task serves
  */
 public record Situation(
         int nodes,
         List<String> down,
+        List<String> silent,
         Optional<SharedLabel> shared,
         List<Lacking> lacking,
         List<String> unwell,
         int services,
-        long changing,
+        Optional<Say> unsettled,
         boolean publishes,
         List<String> unserved,
         Spare spare) {
@@ -50,27 +52,31 @@ public record Situation(
         return new Situation(
                 state.nodes().size(),
                 down.stream().map(node -> node.getDescription().getHostname()).toList(),
+                Overview.silentManagers(state).stream()
+                        .map(node -> node.getDescription().getHostname())
+                        .toList(),
                 SharedLabel.of(down, state.nodes().values()),
                 troubled.stream()
-                        .filter(Situation::isShort)
+                        .filter(Situation::lacks)
                         .map(one -> new Lacking(one.name(), one.running(), one.desired()))
                         .toList(),
                 troubled.stream()
-                        .filter(one -> !isShort(one))
+                        .filter(one -> !lacks(one))
                         .map(ServiceHealth::name)
                         .toList(),
                 moment.services().size(),
-                moment.services().stream().filter(one -> one.mark() == Mark.RUN).count(),
+                ServiceSays.unsettled(moment.services()),
                 !published.isEmpty(),
                 published.stream()
-                        .filter(health -> health.running() == 0)
+                        .filter(health -> health.running() == 0 || health.mark() == Mark.BAD)
                         .map(ServiceHealth::name)
                         .toList(),
                 Spare.of(state));
     }
 
-    private static boolean isShort(ServiceHealth service) {
-        return service.running() < service.desired();
+    /** A service that restarts over and over counts also in the moments in which its tasks run. */
+    private static boolean lacks(ServiceHealth service) {
+        return service.isShort() || service.mark() == Mark.BAD;
     }
 
     private static boolean publishes(Service service) {
@@ -80,13 +86,19 @@ public record Situation(
 
     /** The summary at the top of the page. */
     public Say say() {
-        int problems = down.size() + lacking.size() + unwell.size();
+        int problems = down.size() + silent.size() + lacking.size() + unwell.size();
         if (problems == 0) {
             return well();
         }
         List<String> parts = new ArrayList<>();
         if (!down.isEmpty()) {
             parts.add(downSays(problems));
+        }
+        if (!silent.isEmpty()) {
+            parts.add(
+                    silent.size() == 1
+                            ? (parts.isEmpty() ? "The" : "the") + " manager " + silent.getFirst() + " does not answer"
+                            : silent.size() + " managers do not answer");
         }
         String others = servicesSay(problems);
         // A sentence that names the shared label is already long enough.
@@ -118,8 +130,12 @@ public record Situation(
     private String servicesSay(int problems) {
         if (problems == 1) {
             return Stream.concat(
-                            lacking.stream().map(one -> one.name() + " runs " + one.running() + " of " + one.desired()),
-                            unwell.stream().map(name -> name + " needs you"))
+                            lacking.stream()
+                                    .map(one -> one.name()
+                                            + (one.running() < one.desired()
+                                                    ? " has " + one.running() + " of " + one.desired() + " running"
+                                                    : " keeps restarting")),
+                            unwell.stream().map(name -> name + " needs attention"))
                     .findFirst()
                     .orElse("");
         }
@@ -128,7 +144,7 @@ public record Situation(
             parts.add(Words.count(lacking.size(), "service is short of tasks", "services are short of tasks"));
         }
         if (!unwell.isEmpty()) {
-            parts.add(Words.count(unwell.size(), "service needs you", "services need you"));
+            parts.add(Words.count(unwell.size(), "service needs attention", "services need attention"));
         }
         return Words.list(parts);
     }
@@ -152,13 +168,6 @@ public record Situation(
                     "It has " + Words.count(nodes, "node", "nodes") + ".",
                     "ready");
         }
-        if (changing > 0) {
-            return new Say(
-                    Mark.RUN,
-                    Words.count(changing, "service is being changed.", "services are being changed."),
-                    "Everything else runs as wished.",
-                    "changing");
-        }
-        return new Say(Mark.OK, "Everything runs as wished.", spare.says(false), "as wished");
+        return unsettled.orElseGet(() -> new Say(Mark.OK, "All services are healthy.", spare.says(false), "healthy"));
     }
 }

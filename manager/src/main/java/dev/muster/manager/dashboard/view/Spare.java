@@ -3,19 +3,24 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Node;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
-import dev.muster.manager.placement.Constraints;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.placement.HostAccess;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Whether the cluster can tolerate one more node failure. Pure.
  *
  * @param node a node whose failure would stop something, if there is one
- * @param service a service that can run only on that node
+ * @param service a service that would lose a task with that node
  */
 public record Spare(Kind kind, String node, String service) {
     /** The maximum number of distinct constraint lists to check. Most services have the same constraints, or none. */
@@ -27,6 +32,12 @@ public record Spare(Kind kind, String node, String service) {
         NOTHING,
         /** A service fits no other node. */
         PINNED,
+        /** A task needs a volume that is on the node. */
+        VOLUME,
+        /** A task is not replaced, because of its restart policy. */
+        NO_RESTART,
+        /** Not everything was checked. */
+        UNKNOWN,
         /** No other node has room for the reservations of the node's tasks. */
         FULL,
         /** The managers lose their majority. */
@@ -54,31 +65,76 @@ public record Spare(Kind kind, String node, String service) {
         return new Spare(majority ? Kind.NOTHING : Kind.MAJORITY, "", "");
     }
 
+    /** The first service by name that depends on one node. */
     private static Spare pinned(ClusterState state, List<Node> ready) {
-        Map<List<String>, Service> constrained = new HashMap<>();
-        for (Service service : state.services().values()) {
-            var constraints = service.getSpec().getTask().getPlacement().getConstraintsList();
-            boolean moves = Replicas.isReplicated(service.getSpec())
-                    && Replicas.of(service.getSpec()) > 0
-                    && !service.getPendingDelete();
-            if (moves && !constraints.isEmpty() && constrained.size() < MOST_CONSTRAINTS) {
-                constrained.putIfAbsent(List.copyOf(constraints), service);
+        Map<List<Object>, List<Node>> fitting = new HashMap<>();
+        Kind otherwise = Kind.NOTHING;
+        for (Service service : state.services().values().stream()
+                .filter(one -> !one.getPendingDelete() && !Mode.of(one).job())
+                .sorted(Comparator.comparing(
+                        one -> one.getSpec().getAnnotations().getName()))
+                .toList()) {
+            var task = service.getSpec().getTask();
+            List<Object> needs = List.of(
+                    task.getPlacement().getConstraintsList(),
+                    task.getPlacement().getPlatformsList(),
+                    HostAccess.isWanted(task));
+            if (fitting.size() >= MOST_CONSTRAINTS && !fitting.containsKey(needs)) {
+                otherwise = Kind.UNKNOWN;
+                continue;
+            }
+            var found = pinned(state, service, fitting.computeIfAbsent(needs, _ -> Failover.fitting(task, ready)));
+            if (found.isPresent()) {
+                return found.get();
+            }
+            if (task.getResources().getReservations().getGenericCount() > 0) {
+                otherwise = Kind.UNKNOWN;
             }
         }
-        return constrained.entrySet().stream()
-                .flatMap(entry -> {
-                    var constraints = Constraints.of(entry.getKey());
-                    List<Node> fitting =
-                            ready.stream().filter(constraints::matches).limit(2).toList();
-                    return fitting.size() == 1
-                            ? Stream.of(new Spare(
-                                    Kind.PINNED,
-                                    fitting.getFirst().getDescription().getHostname(),
-                                    entry.getValue().getSpec().getAnnotations().getName()))
-                            : Stream.empty();
-                })
-                .min(Comparator.comparing(Spare::service))
-                .orElse(new Spare(Kind.NOTHING, "", ""));
+        return new Spare(otherwise, "", "");
+    }
+
+    private static Optional<Spare> pinned(ClusterState state, Service service, List<Node> fitting) {
+        String name = service.getSpec().getAnnotations().getName();
+        long replicas = Replicas.of(service.getSpec());
+        if (fitting.size() == 1 && replicas > 0) {
+            return Optional.of(
+                    new Spare(Kind.PINNED, fitting.getFirst().getDescription().getHostname(), name));
+        }
+        if (service.getSpec().hasGlobal() || fitting.isEmpty()) {
+            return Optional.empty();
+        }
+        // Most services: any other node can take all of their tasks.
+        boolean mayMove = Failover.restarts(service)
+                && service.getSpec().getTask().getContainer().getMountsCount() == 0;
+        if (mayMove
+                && Failover.room(state, service, fitting.getFirst()) >= replicas
+                && Failover.room(state, service, fitting.getLast()) >= replicas) {
+            return Optional.empty();
+        }
+        Set<String> checked = new HashSet<>();
+        for (Task task : state.tasksByService(service.getId())) {
+            if (!TaskStates.active(task) || task.getNodeId().isEmpty()) {
+                continue;
+            }
+            String node = Place.hostname(state, task.getNodeId());
+            if (Failover.volume(state, service, task).isPresent()) {
+                return Optional.of(new Spare(Kind.VOLUME, node, name));
+            }
+            if (!Failover.restarts(service)) {
+                return Optional.of(new Spare(Kind.NO_RESTART, node, name));
+            }
+            if (checked.add(task.getNodeId())
+                    && !Failover.hasRoom(
+                            state,
+                            service,
+                            fitting,
+                            task.getNodeId(),
+                            state.load(task.getNodeId()).activeOf(service.getId()))) {
+                return Optional.of(new Spare(Kind.PINNED, node, name));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Spare full(ClusterState state, List<Node> ready) {
@@ -115,11 +171,13 @@ public record Spare(Kind kind, String node, String service) {
     /** @param again whether something has failed already */
     String says(boolean again) {
         return switch (kind) {
-            case NOTHING -> again ? "One more node may fail." : "One node may fail, and it would stay so.";
+            case NOTHING -> again ? "One more node may fail." : "If one node fails, its tasks can run on the others.";
             case PINNED -> "If " + node + " fails, " + service + " has nowhere to go.";
+            case VOLUME -> "If " + node + " fails, " + service + " stops: its volume is there.";
+            case NO_RESTART -> "If " + node + " fails, " + service + " stops: its restart policy is none.";
             case FULL -> "If " + node + " fails, the others have no room for its tasks.";
             case MAJORITY -> again ? "If one more manager fails, nothing can be changed until it is back." : "";
-            case ALONE -> "";
+            case ALONE, UNKNOWN -> "";
         };
     }
 }

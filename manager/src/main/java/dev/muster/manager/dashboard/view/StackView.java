@@ -143,17 +143,21 @@ public record StackView(
                     mark,
                     troubled == 1
                             ? says + "."
-                            : troubled + " of " + services.size() + " services of " + name + " need you.",
+                            : troubled + " of " + services.size() + " services of " + name + " need attention.",
                     troubled == 1 ? services.getFirst().reason() : says + ".",
                     name);
         }
+        Optional<Say> unsettled = ServiceSays.unsettled(services);
+        if (unsettled.isPresent()) {
+            return unsettled.get();
+        }
         return switch (mark) {
             case OFF, NOT -> new Say(Mark.OFF, "Nothing of " + name + " runs.", "", name);
-            case RUN -> new Say(Mark.RUN, name + " is being changed.", "", name);
+
             default ->
                 new Say(
                         Mark.OK,
-                        name + " runs as wished.",
+                        name + " is healthy.",
                         Words.count(services.size(), "service", "services") + ", "
                                 + Words.count(
                                         services.stream()

@@ -73,10 +73,12 @@ public record StacksView(Say say, Page<Row> stacks) {
         List<ServiceHealth> troubled =
                 services.stream().filter(one -> one.mark().isTrouble()).toList();
         return troubled.isEmpty()
-                ? (mark(services) == Mark.RUN ? "being changed" : "as wished")
+                ? ServiceSays.unsettled(services)
+                        .map(say -> say.sentence().replaceFirst("\\.$", ""))
+                        .orElse(mark(services) == Mark.OK ? "healthy" : "stopped")
                 : Words.list(troubled.stream()
                         .limit(3)
-                        .map(one -> one.name() + " runs " + one.running() + " of " + one.desired())
+                        .map(one -> one.name() + " has " + one.counts())
                         .toList());
     }
 
@@ -89,18 +91,23 @@ public record StacksView(Say say, Page<Row> stacks) {
                     "stacks");
         }
         long troubled = rows.stream().filter(row -> row.mark().isTrouble()).count();
+        List<Row> unsettled = rows.stream()
+                .filter(row -> row.mark() == Mark.RUN || row.running() < row.desired())
+                .toList();
+        if (troubled == 0 && !unsettled.isEmpty()) {
+            return new Say(
+                    unsettled.getFirst().mark(),
+                    unsettled.getFirst().says() + ".",
+                    unsettled.size() > 1 ? unsettled.size() + " stacks do not run all of their tasks as desired." : "",
+                    "stacks");
+        }
         return troubled == 0
-                ? new Say(
-                        Mark.OK,
-                        rows.size() == 1
-                                ? "The stack runs as wished."
-                                : "All " + rows.size() + " stacks run as wished.",
-                        "",
-                        "stacks")
+                ? new Say(Mark.OK, "All stacks are healthy.", "", "stacks")
                 : new Say(
                         rows.stream().anyMatch(row -> row.mark() == Mark.BAD) ? Mark.BAD : Mark.WARN,
-                        troubled + " of " + Words.count(rows.size(), "stack needs you.", "stacks need you."),
+                        troubled + " of "
+                                + Words.count(rows.size(), "stack needs attention.", "stacks need attention."),
                         "",
-                        Words.count(troubled, "stack needs you", "stacks need you"));
+                        Words.count(troubled, "stack needs attention", "stacks need attention"));
     }
 }

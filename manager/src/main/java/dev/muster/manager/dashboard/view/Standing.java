@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How reliable a page's data is, and where else to look. Pure.
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param closed whether changes are impossible now
  * @param others where the other managers serve the dashboard
  */
-public record Standing(Mark mark, String sentence, String more, boolean closed, List<Door> others) {
+public record Standing(Mark mark, String sentence, String more, boolean closed, List<Door> others, Contact contact) {
     /** An election is usually over within this time, and need not be shown. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
@@ -30,12 +31,14 @@ public record Standing(Mark mark, String sentence, String more, boolean closed, 
      * @param leaderless since when it has had no leader; empty while there is one
      * @param answering how many of {@code all} managers answer, if they are too few to elect a leader; otherwise both
      *     are 0
+     * @param silent the Raft member ids of those that then do not answer
      * @param outage why there are too few, and what to do; empty if there are enough
      */
-    public record Contact(String node, Optional<Instant> leaderless, int answering, int all, String outage) {
+    public record Contact(
+            String node, Optional<Instant> leaderless, int answering, int all, Set<String> silent, String outage) {
         /** The contact of a manager that has a leader. */
         public static Contact led(String node) {
-            return new Contact(node, Optional.empty(), 0, 0, "");
+            return new Contact(node, Optional.empty(), 0, 0, Set.of(), "");
         }
     }
 
@@ -44,11 +47,12 @@ public record Standing(Mark mark, String sentence, String more, boolean closed, 
         if (contact.leaderless()
                 .filter(since -> !now.isBefore(since.plus(ELECTION)))
                 .isEmpty()) {
-            return new Standing(Mark.OK, "", "", false, others);
+            return new Standing(Mark.OK, "", "", false, others, contact);
         }
         String since = new Age(contact.leaderless().get(), now).clock() + " UTC";
         if (contact.outage().isEmpty()) {
-            return new Standing(Mark.RUN, "The managers are electing a leader.", "Changes wait for it.", false, others);
+            return new Standing(
+                    Mark.RUN, "The managers are electing a leader.", "Changes wait for it.", false, others, contact);
         }
         String sentence;
         if (contact.answering() == 1) {
@@ -62,7 +66,24 @@ public record Standing(Mark mark, String sentence, String more, boolean closed, 
         String look = contact.answering() == 1 && !others.isEmpty()
                 ? "Look at the other managers first. If their dashboards are as usual, only this manager is cut off. "
                 : "";
-        return new Standing(Mark.BAD, sentence, look + Words.sentence(contact.outage()), true, others);
+        return new Standing(Mark.BAD, sentence, look + Words.sentence(contact.outage()), true, others, contact);
+    }
+
+    /** The time of the data on a page, if it is old. */
+    Optional<Instant> asOf() {
+        return contact.leaderless().filter(_ -> closed);
+    }
+
+    /** The summary of the whole cluster while the data is old: the managers are all that is known. */
+    Optional<Say> say() {
+        return asOf().map(_ -> new Say(
+                Mark.BAD,
+                contact.answering() == 0
+                        ? "This manager is not part of a majority."
+                        : contact.answering() + " of " + contact.all() + " managers "
+                                + (contact.answering() == 1 ? "answers." : "answer."),
+                "Containers keep running, but their state is not known here, and nothing can be changed.",
+                "no majority"));
     }
 
     private static List<Door> others(ClusterState state, String self) {

@@ -90,7 +90,7 @@ public record Timeline(List<Event> events) {
         String where = node.isEmpty() ? "" : "on " + node;
         String version =
                 Images.version(state.revision(task).getTask().getContainer().getImage());
-        if (Endings.isFailure(task)) {
+        if (task.getStatus().getState() != TaskState.TASK_COMPLETE && Endings.isFailure(state, task)) {
             return new Happened(
                     at, Mark.BAD, who, "failed: " + Endings.how(state, task), "", where, false, Math.max(1, failures));
         }

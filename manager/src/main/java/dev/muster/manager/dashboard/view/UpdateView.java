@@ -66,7 +66,7 @@ public record UpdateView(
     }
 
     /** Replaces the task ids in a message with slots, which users recognize. */
-    private static String message(ClusterState state, String message) {
+    static String message(ClusterState state, String message) {
         return TASK.matcher(message)
                 .replaceAll(found -> state.task(found.group(1))
                         .filter(task -> task.getSlot() > 0)
@@ -98,7 +98,7 @@ public record UpdateView(
                     image.equals(service.getSpec().getTask().getContainer().getImage());
             return new Slot(name, Mark.NOT, sameImage ? "as before" : "still " + Images.version(image));
         }
-        Roll.Dot dot = Place.dot(newest, tasks);
+        Roll.Dot dot = Place.dot(state, newest, tasks);
         return new Slot(
                 name,
                 dot.mark(),

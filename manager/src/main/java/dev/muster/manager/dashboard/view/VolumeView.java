@@ -1,6 +1,5 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.Service;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,7 @@ import java.util.Optional;
 /**
  * A volume's page: where its data is, and which services need it. Pure.
  *
- * @param places nodes on which it has content
+ * @param places nodes on which it has content or is mounted
  * @param more the number of such nodes that are not shown
  */
 public record VolumeView(Say say, String name, String driver, UsedBy users, List<Place> places, int more) {
@@ -24,15 +23,11 @@ public record VolumeView(Say say, String name, String driver, UsedBy users, List
 
     /** Empty if no node has such a volume and no service uses one. */
     public static Optional<VolumeView> of(ClusterState state, String name) {
-        List<Service> services = state.services().values().stream()
-                .filter(service -> !service.getPendingDelete())
-                .filter(service -> VolumesView.mounts(service).stream()
-                        .anyMatch(mount -> mount.getSource().equals(name)))
-                .toList();
-        List<VolumesView.Place> places = VolumesView.places(state, name);
-        return services.isEmpty() && places.isEmpty()
+        var use = VolumesView.uses(state).getOrDefault(name, new VolumesView.Use());
+        List<VolumesView.Place> places = VolumesView.places(state, name, use);
+        return use.services().isEmpty() && places.isEmpty()
                 ? Optional.empty()
-                : Optional.of(of(VolumesView.row(state, name, services), places));
+                : Optional.of(of(VolumesView.row(state, name, use), places));
     }
 
     private static VolumeView of(VolumesView.Row row, List<VolumesView.Place> places) {

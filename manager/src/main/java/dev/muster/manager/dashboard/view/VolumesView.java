@@ -3,13 +3,21 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Mount;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The list of volumes: named volumes that have content or that a service uses. Pure. */
 public record VolumesView(Say say, Page<Row> volumes) {
@@ -18,7 +26,7 @@ public record VolumesView(Say say, Page<Row> volumes) {
     /**
      * A volume.
      *
-     * @param nodes on which it has content
+     * @param nodes on which it has content or is mounted
      * @param more the number of such nodes that are not named
      */
     public record Row(String name, String driver, List<Place> nodes, int more, UsedBy users) {}
@@ -26,12 +34,12 @@ public record VolumesView(Say say, Page<Row> volumes) {
     public record Place(String id, String name, Mark mark, String says) {}
 
     public static VolumesView of(ClusterState state, String filter, int page) {
-        Map<String, List<Service>> byVolume = services(state);
-        var names = new TreeMap<>(byVolume);
+        var names = uses(state);
         state.nodes()
                 .values()
-                .forEach(node ->
-                        node.getDescription().getVolumesList().forEach(name -> names.putIfAbsent(name, List.of())));
+                .forEach(node -> node.getDescription()
+                        .getVolumesList()
+                        .forEach(name -> names.computeIfAbsent(name, _ -> new Use())));
         List<Row> rows = names.entrySet().stream()
                 .map(volume -> row(state, volume.getKey(), volume.getValue()))
                 .toList();
@@ -49,28 +57,60 @@ public record VolumesView(Say say, Page<Row> volumes) {
         return String.join(" ", row.nodes().stream().map(Place::name).toList());
     }
 
-    /** The services that mount volumes, by the volume's name. */
-    private static Map<String, List<Service>> services(ClusterState state) {
-        var services = new TreeMap<String, List<Service>>();
-        for (Service service : state.services().values()) {
-            if (!service.getPendingDelete()) {
-                mounts(service)
-                        .forEach(mount -> services.computeIfAbsent(mount.getSource(), _ -> new ArrayList<>())
-                                .add(service));
-            }
+    /** The services that name a volume, and the nodes on which running tasks have mounted it. */
+    record Use(List<Service> services, Set<String> nodes) {
+        Use() {
+            this(new ArrayList<>(), new TreeSet<>());
         }
-        return services;
     }
 
-    static List<Mount> mounts(Service service) {
-        return service.getSpec().getTask().getContainer().getMountsList().stream()
+    /** By the volume's name. A name with placeholders stands for those of the service's present slots. */
+    static Map<String, Use> uses(ClusterState state) {
+        var uses = new TreeMap<String, Use>();
+        for (Service service : state.services().values()) {
+            if (service.getPendingDelete()
+                    || mounts(service.getSpec().getTask()).isEmpty()) {
+                continue;
+            }
+            Map<String, Set<String>> nodes = new TreeMap<>();
+            Set<String> expanded = new TreeSet<>();
+            for (Task task : state.tasksByService(service.getId()).stream()
+                    .filter(TaskStates::active)
+                    .toList()) {
+                var revision = state.revision(task);
+                for (Mount mount : mounts(revision.getTask())) {
+                    expanded.add(mount.getSource());
+                    String name = HomeVolumes.name(revision, mount.getSource(), task.getSlot())
+                            .orElse(mount.getSource());
+                    var there = nodes.computeIfAbsent(name, _ -> new TreeSet<>());
+                    if (task.getStatus().getState() == TaskState.TASK_RUNNING) {
+                        there.add(task.getNodeId());
+                    }
+                }
+            }
+            mounts(service.getSpec().getTask()).stream()
+                    .map(Mount::getSource)
+                    .filter(source -> !expanded.contains(source))
+                    .forEach(source -> nodes.putIfAbsent(source, Set.of()));
+            nodes.forEach((name, there) -> {
+                var use = uses.computeIfAbsent(name, _ -> new Use());
+                use.services().add(service);
+                use.nodes().addAll(there);
+            });
+        }
+        return uses;
+    }
+
+    private static List<Mount> mounts(TaskSpec task) {
+        return task.getContainer().getMountsList().stream()
                 .filter(mount -> mount.getType() == Mount.Type.VOLUME
                         && !mount.getSource().isEmpty())
                 .toList();
     }
 
-    static Row row(ClusterState state, String name, Collection<Service> services) {
-        List<Place> places = places(state, name);
+    static Row row(ClusterState state, String name, Use use) {
+        List<Service> services = use.services();
+        List<Place> places = places(state, name, use);
         return new Row(
                 name,
                 driver(name, services),
@@ -79,8 +119,10 @@ public record VolumesView(Say say, Page<Row> volumes) {
                 UsedBy.of(services.stream().map(UsedBy::name).toList()));
     }
 
-    static List<Place> places(ClusterState state, String name) {
-        return state.nodesWithVolume(name).stream()
+    /** The nodes on which the volume has content, or on which a running task has mounted it. */
+    static List<Place> places(ClusterState state, String name, Use use) {
+        return Stream.concat(state.nodesWithVolume(name).stream(), use.nodes().stream())
+                .distinct()
                 .flatMap(id -> state.node(id).stream())
                 .sorted(Comparator.comparing(
                         (Node node) -> node.getDescription().getHostname()))
@@ -92,7 +134,7 @@ public record VolumesView(Say say, Page<Row> volumes) {
     /** The driver as a service specifies it: {@code local}, or the external source that the local driver mounts. */
     private static String driver(String name, Collection<Service> services) {
         return services.stream()
-                .flatMap(service -> mounts(service).stream())
+                .flatMap(service -> mounts(service.getSpec().getTask()).stream())
                 .filter(mount -> mount.getSource().equals(name))
                 .map(mount -> mount.getVolume().getDriver())
                 .map(driver -> (driver.getName().isEmpty() ? "local" : driver.getName())

@@ -17,6 +17,9 @@ import java.util.ArrayList;
  * Depends on when the task ended and not on the current time, so the answer changes only with the policy. Pure.
  */
 public final class RestartRule {
+    /** A task that lasts this long ends a row of restarts. */
+    public static final Duration LASTING = Duration.ofMinutes(1);
+
     /** Swarm's delay before a restart. */
     private static final Duration DEFAULT_DELAY = Duration.ofSeconds(5);
 
@@ -76,7 +79,11 @@ public final class RestartRule {
     /** The history of a task that replaces one of the same revision that ended. */
     public static RestartHistory next(RestartPolicy policy, Task ended, Instant now) {
         var history = ended.getRestarts();
-        var next = RestartHistory.newBuilder().setTotal(history.getTotal() + 1);
+        boolean inARow = history.hasSince() && lifetime(ended).compareTo(LASTING) < 0;
+        var next = RestartHistory.newBuilder()
+                .setTotal(history.getTotal() + 1)
+                .setInARow(inARow ? history.getInARow() + 1 : 1)
+                .setSince(inARow ? history.getSince() : Timestamps.of(now));
         var window = window(policy);
         if (policy.getMaxAttempts() == 0 || window.isZero()) {
             return next.build();
@@ -92,6 +99,13 @@ public final class RestartRule {
                 : (int) policy.getMaxAttempts();
         return next.addAllRecent(recent.subList(recent.size() - kept, recent.size()))
                 .build();
+    }
+
+    /** The time from when an ended task was allowed to start until its end. */
+    public static Duration lifetime(Task task) {
+        var created = Timestamps.instant(task.getMeta().getCreatedAt());
+        var allowed = Timestamps.instant(task.getStartNotBefore());
+        return Duration.between(allowed.isAfter(created) ? allowed : created, ended(task));
     }
 
     /** When the task's last state was reached, by the managers' time where they noted it. */

@@ -35,7 +35,7 @@ class SentencesTest {
         cluster.nodes(3);
         cluster.create(Specs.replicated("web", 3));
         cluster.run(Duration.ofSeconds(10));
-        assertThat(says()).startsWith("ok: Everything runs as wished.");
+        assertThat(says()).startsWith("ok: All services are healthy.");
     }
 
     @Test
@@ -44,7 +44,7 @@ class SentencesTest {
         cluster.create(Specs.replicated("web", 2));
         cluster.create(Specs.constrained(Specs.replicated("database", 1), "node.labels.type==ssd"));
         cluster.run(Duration.ofSeconds(10));
-        assertThat(says()).isEqualTo("bad: database runs 0 of 1.");
+        assertThat(says()).isEqualTo("bad: database has 0 of 1 running.");
         assertThat(Overview.of(moment(), Query.NONE).problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.reason()).contains("node.labels.type==ssd"));

@@ -11,14 +11,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceSaysTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        OK   | 4 | 4 | ''                          | ''                 | web runs as wished.          | 4 tasks run.
-        RUN  | 2 | 4 | ''                          | ''                 | web is being changed.        | 2 of 4 tasks run.
-        WARN | 3 | 4 | Slot 2 fails: exit code 1.  | It rolls back next. | Slot 2 fails: exit code 1.  | 3 of 4 tasks run. It rolls back next.
-        BAD  | 0 | 4 | 4 tasks wait: no node fits. | ''                 | 4 tasks wait: no node fits.  | No task runs.
-        OFF  | 0 | 0 | ''                          | ''                 | web has ended.               | Its tasks are not started again.
+        OK   | 4 | 4 | healthy  | ''                          | ''                  | web is healthy.             | 4 of 4 running.
+        RUN  | 2 | 4 | starting | ''                          | ''                  | web is starting.            | 2 of 4 running.
+        WARN | 3 | 4 | ''       | Slot 2 fails: exit code 1.  | It rolls back next. | Slot 2 fails: exit code 1.  | 3 of 4 running. It rolls back next.
+        BAD  | 0 | 4 | ''       | 4 tasks wait: no node fits. | ''                  | 4 tasks wait: no node fits. | 0 of 4 running.
+        OFF  | 0 | 0 | stopped  | ''                          | ''                  | web is stopped.             | No task is desired.
         """)
-    void saysHowItIs(Mark mark, long running, long desired, String reason, String risk, String sentence, String more) {
-        var health = new ServiceHealth("id", "web", running, desired, mark, Instant.EPOCH, reason, false);
+    void saysHowItIs(
+            Mark mark,
+            long running,
+            long desired,
+            String status,
+            String reason,
+            String risk,
+            String sentence,
+            String more) {
+        var health = new ServiceHealth(
+                "id", "web", running, desired, mark, Instant.EPOCH, reason, false, status, Instant.MAX);
         Say say = ServiceSays.of(health, risk);
         assertThat(say.sentence()).isEqualTo(sentence);
         assertThat(say.more()).isEqualTo(more);

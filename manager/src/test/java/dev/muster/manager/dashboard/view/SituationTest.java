@@ -16,22 +16,45 @@ class SituationTest {
 
     /** All is well with 8 nodes and 9 services. */
     private static Situation well() {
-        return new Situation(8, List.of(), Optional.empty(), List.of(), List.of(), 9, 0, true, List.of(), MAY);
+        return new Situation(
+                8,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                9,
+                Optional.empty(),
+                true,
+                List.of(),
+                MAY);
     }
 
     private static Situation down(String... names) {
-        return new Situation(200, List.of(names), Optional.empty(), List.of(), List.of(), 9, 0, true, List.of(), MAY);
+        return new Situation(
+                200,
+                List.of(names),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                9,
+                Optional.empty(),
+                true,
+                List.of(),
+                MAY);
     }
 
     private static Situation with(Situation one, List<Lacking> lacking, List<String> unwell) {
         return new Situation(
                 one.nodes(),
                 one.down(),
+                one.silent(),
                 one.shared(),
                 lacking,
                 unwell,
                 one.services(),
-                one.changing(),
+                one.unsettled(),
                 one.publishes(),
                 one.unserved(),
                 one.spare());
@@ -41,11 +64,12 @@ class SituationTest {
         return new Situation(
                 one.nodes(),
                 one.down(),
+                one.silent(),
                 one.shared(),
                 one.lacking(),
                 one.unwell(),
                 one.services(),
-                one.changing(),
+                one.unsettled(),
                 one.publishes(),
                 unserved,
                 spare);
@@ -55,11 +79,12 @@ class SituationTest {
         return new Situation(
                 one.nodes(),
                 one.down(),
+                one.silent(),
                 Optional.of(label),
                 one.lacking(),
                 one.unwell(),
                 one.services(),
-                one.changing(),
+                one.unsettled(),
                 one.publishes(),
                 one.unserved(),
                 one.spare());
@@ -69,16 +94,20 @@ class SituationTest {
         var reports = new Lacking("data_reports", 0, 2);
         var checkout = new Lacking("shop_checkout", 3, 4);
         return Stream.of(
-                Arguments.of(well(), "ok", "Everything runs as wished.", "One node may fail, and it would stay so."),
+                Arguments.of(
+                        well(),
+                        "ok",
+                        "All services are healthy.",
+                        "If one node fails, its tasks can run on the others."),
                 Arguments.of(
                         with(well(), new Spare(Spare.Kind.PINNED, "maple", "orders-db"), List.of()),
                         "ok",
-                        "Everything runs as wished.",
+                        "All services are healthy.",
                         "If maple fails, orders-db has nowhere to go."),
                 Arguments.of(
                         with(well(), new Spare(Spare.Kind.FULL, "maple", ""), List.of()),
                         "ok",
-                        "Everything runs as wished.",
+                        "All services are healthy.",
                         "If maple fails, the others have no room for its tasks."),
                 Arguments.of(
                         down("spruce"),
@@ -111,12 +140,12 @@ class SituationTest {
                 Arguments.of(
                         with(well(), List.of(checkout), List.of()),
                         "warn",
-                        "shop_checkout runs 3 of 4.",
+                        "shop_checkout has 3 of 4 running.",
                         "Every published port is still served."),
                 Arguments.of(
                         with(well(), List.of(reports), List.of("shop_web")),
                         "bad",
-                        "1 service is short of tasks and 1 service needs you.",
+                        "1 service is short of tasks and 1 service needs attention.",
                         "Every published port is still served."));
     }
 

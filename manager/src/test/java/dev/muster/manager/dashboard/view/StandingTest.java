@@ -3,12 +3,15 @@ package dev.muster.manager.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
+import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.view.Standing.Contact;
 import dev.muster.manager.dashboard.view.Standing.Door;
 import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The notice above the pages when managers fail. */
@@ -22,6 +25,7 @@ class StandingTest {
         for (String name : new String[] {"a", "b", "c"}) {
             var node = Node.newBuilder().setId(name);
             node.getManagerStatusBuilder().setAddress(name + ":2377");
+            node.getManagerStatusBuilder().setRaftMemberId("m-" + name);
             node.getDescriptionBuilder()
                     .setHostname("host-" + name)
                     .setDashboard(name.equals("c") ? "" : name + ":9377");
@@ -30,7 +34,8 @@ class StandingTest {
     }
 
     private Standing standing(int secondsWithoutLeader, int answering, String outage) {
-        var contact = new Contact("a", Optional.of(SINCE), answering, outage.isEmpty() ? 0 : 3, outage);
+        var contact =
+                new Contact("a", Optional.of(SINCE), answering, outage.isEmpty() ? 0 : 3, Set.of("m-b", "m-c"), outage);
         return Standing.of(cluster.state(), contact, SINCE.plus(Duration.ofSeconds(secondsWithoutLeader)));
     }
 
@@ -74,5 +79,26 @@ class StandingTest {
     @Test
     void aManagerThatIsNotLetInYetSaysSo() {
         assertThat(standing(60, 0, "the others have not let it in").sentence()).contains("no part in decisions yet");
+    }
+
+    @Test
+    void withoutAMajorityNoPageClaimsToKnowThePresent() {
+        Standing cutOff = standing(60, 1, OUTAGE);
+        var moment = Moment.of(cluster.state(), UsageView.NOTHING, SINCE.plusSeconds(60));
+        HealthView health = HealthView.of(moment, cutOff);
+        assertThat(health.managers())
+                .extracting(manager -> manager.name() + " " + manager.says())
+                .containsExactlyInAnyOrder(
+                        "host-a answers, without a leader", "host-b does not answer", "host-c does not answer");
+        var healthy = new Say(Mark.OK, "web is healthy.", "", "web");
+        for (String page : new String[] {"", "health"}) {
+            assertThat(Frame.of(moment, page, "a", UserRole.VIEWER, healthy, cutOff)
+                            .say()
+                            .sentence())
+                    .isEqualTo("1 of 3 managers answers.");
+        }
+        Frame service = Frame.of(moment, "services", "a", UserRole.VIEWER, healthy, cutOff);
+        assertThat(service.say().sentence()).isEqualTo("As of 00:00:00: web is healthy.");
+        assertThat(service.now().at()).isEqualTo(SINCE);
     }
 }

@@ -1,0 +1,144 @@
+package dev.muster.manager.dashboard.view;
+
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.orchestrator.slot.RestartRule;
+import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The health of one slot. Pure.
+ *
+ * @param task the active task; if there is none, the last one
+ * @param last the newest task that is not active
+ */
+record SlotHealth(Kind kind, Task task, Optional<Task> last) {
+    /** From this number of restarts in a row, a task that has just started is expected to end too. */
+    private static final int LOOP = 3;
+
+    /** How much longer than its predecessors such a task must run to count as healthy. */
+    private static final Duration MARGIN = Duration.ofSeconds(10);
+
+    private static final Comparator<Task> BY_AGE = Comparator.comparing(SlotHealth::created);
+
+    enum Kind {
+        RUNNING,
+        STARTING,
+        /** Its task has no node, for a known reason. */
+        WAITING,
+        /** Its last task failed or ended although it should last, and no task runs. */
+        FAILING,
+        /** The same over and over, but a task runs at the moment. */
+        RESTARTING,
+        /** Its task has completed, and is not replaced. */
+        ENDED
+    }
+
+    /** Empty if the slot has only history. */
+    static Optional<SlotHealth> of(ClusterState state, Service service, Collection<Task> tasks, Instant now) {
+        Task current = null;
+        Task last = null;
+        for (Task task : tasks) {
+            if (task.getDesiredState() == TaskState.TASK_REMOVE
+                    || task.getJobIteration() != service.getJobStatus().getIteration()) {
+                continue;
+            }
+            if (!TaskStates.active(task)) {
+                last = last == null || BY_AGE.compare(task, last) > 0 ? task : last;
+            } else if (current == null
+                    || TaskStates.before(
+                            current.getStatus().getState(), task.getStatus().getState())) {
+                current = task;
+            }
+        }
+        Optional<Task> before = Optional.ofNullable(last);
+        return current == null
+                ? before.flatMap(task -> vacant(state, service, task))
+                : Optional.of(new SlotHealth(kind(state, current, before, now), current, before));
+    }
+
+    private static Optional<SlotHealth> vacant(ClusterState state, Service service, Task last) {
+        if (Mode.of(service).perNode()
+                && state.node(last.getNodeId()).filter(NodeStanding::takesTasks).isEmpty()) {
+            return Optional.empty();
+        }
+        if (last.getStatus().getState() == TaskState.TASK_COMPLETE) {
+            return Optional.of(new SlotHealth(Kind.ENDED, last, Optional.of(last)));
+        }
+        return Endings.isFailure(state, last)
+                ? Optional.of(new SlotHealth(Kind.FAILING, last, Optional.of(last)))
+                : Optional.empty();
+    }
+
+    private static Kind kind(ClusterState state, Task current, Optional<Task> last, Instant now) {
+        var status = current.getStatus();
+        // A task that only replaces one of a lost node inherits its count.
+        boolean failed = last.filter(
+                        task -> task.getRevision() == current.getRevision() && Endings.isFailure(state, task))
+                .isPresent();
+        boolean loops = current.getRestarts().getInARow() >= LOOP && (failed || last.isEmpty());
+        if (status.getState() == TaskState.TASK_RUNNING) {
+            return loops && now.isBefore(healthyAt(current)) ? Kind.RESTARTING : Kind.RUNNING;
+        }
+        if (status.getState() == TaskState.TASK_PENDING && !status.getErr().isEmpty()) {
+            return Kind.WAITING;
+        }
+        return failed || loops ? Kind.FAILING : Kind.STARTING;
+    }
+
+    /** When a running task has outlasted those that ended before it. */
+    static Instant healthyAt(Task task) {
+        var restarts = task.getRestarts();
+        Duration usual = Duration.between(Timestamps.instant(restarts.getSince()), created(task))
+                .dividedBy(restarts.getInARow() - 1);
+        Duration needed = usual.compareTo(RestartRule.LASTING) < 0 ? usual : RestartRule.LASTING;
+        return RestartRule.ended(task).plus(needed).plus(MARGIN);
+    }
+
+    private static Instant created(Task task) {
+        return Timestamps.instant(task.getMeta().getCreatedAt());
+    }
+
+    /** When the trouble of a waiting, failing or restarting slot began. */
+    Instant since() {
+        if (kind == Kind.WAITING) {
+            return created(task);
+        }
+        return isInARow() ? Timestamps.instant(task.getRestarts().getSince()) : RestartRule.ended(last.orElse(task));
+    }
+
+    /** How many tasks have ended since then. */
+    long times() {
+        return isInARow() ? task.getRestarts().getInARow() + (TaskStates.active(task) ? 0 : 1) : 1;
+    }
+
+    private boolean isInARow() {
+        return task.getRestarts().hasSince()
+                && (TaskStates.active(task) || RestartRule.lifetime(task).compareTo(RestartRule.LASTING) < 0);
+    }
+
+    /** Why a failing or restarting slot has no task that lasts. */
+    String failure(Instant now) {
+        String slot = task.getSlot() == 0 ? "A task" : "Slot " + task.getSlot();
+        String often = times() > 1 ? ", " + times() + " times since " + new Age(since(), now).minute() : "";
+        if (last.isEmpty()) {
+            return slot + " ends" + often;
+        }
+        var status = last.get().getStatus();
+        if (status.getState() == TaskState.TASK_COMPLETE) {
+            long seconds =
+                    Math.max(1, RestartRule.lifetime(last.get()).plusMillis(500).toSeconds());
+            return slot + " ends by itself after " + Words.duration(Duration.ofSeconds(seconds)) + often;
+        }
+        return slot + " fails: " + Words.failure(status.getErr().isEmpty() ? status.getMessage() : status.getErr());
+    }
+}
