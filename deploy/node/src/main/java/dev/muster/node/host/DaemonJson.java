@@ -26,6 +26,7 @@ final class DaemonJson {
             new Mistake(
                     "code (?:160|8203|8239|12288|65279)\\b",
                     "there is an invisible character, such as a no-break space: type a plain space"),
+            new Mistake("character \\('`'", "``` is Markdown, not JSON: delete this line"),
             new Mistake("Duplicate field '([^']*)'", "\"$1\" is there twice: remove one"),
             new Mistake(
                     "(?:Non-standard|Unrecognized) token '([^']*)'",

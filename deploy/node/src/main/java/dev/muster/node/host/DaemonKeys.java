@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Translates the keys of Docker's daemon.json into options of this daemon. Pure. */
 final class DaemonKeys {
@@ -62,6 +63,8 @@ final class DaemonKeys {
                     "networks follow the MTU of the host's interface; for a smaller one, create them with --opt com.docker.network.driver.mtu=N",
             "runtimes", "choose the one program that starts containers with --oci-runtime");
 
+    private static final Pattern INVISIBLE = Pattern.compile("\\p{Cntrl}|=\\h|\\h(=|$)");
+
     private record Fixed(String value, String reason) {}
 
     private final JsonNode file;
@@ -76,7 +79,7 @@ final class DaemonKeys {
      * What one key of the file means.
      *
      * @param options each as {@code --name=value}
-     * @param notes say that the key has no effect
+     * @param notes what the operator may not expect of it
      * @param problem why the key cannot be used; it follows the key's name
      */
     record Setting(String key, List<String> options, List<String> notes, Optional<String> problem) {}
@@ -91,6 +94,10 @@ final class DaemonKeys {
                 keys.take(field.getKey(), field.getValue());
             } catch (IllegalArgumentException e) {
                 problem = Optional.ofNullable(e.getMessage());
+            }
+            if (keys.options.stream().anyMatch(INVISIBLE.asPredicate())) {
+                keys.notes.add("\"" + field.getKey() + "\" has a value with a control character, or with a blank at its"
+                        + " start or end: that is part of the value");
             }
             settings.add(new Setting(field.getKey(), keys.options, keys.notes, problem));
         }
@@ -228,7 +235,9 @@ final class DaemonKeys {
 
     private static String text(JsonNode value) {
         require(value.isValueNode() && !value.isNull(), "needs a single value where it has a list, an object or null");
-        return value.asText();
+        return value.canConvertToExactIntegral() && value.canConvertToLong()
+                ? Long.toString(value.asLong())
+                : value.asText();
     }
 
     private static boolean truth(JsonNode value) {

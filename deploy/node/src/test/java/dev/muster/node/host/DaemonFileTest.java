@@ -94,6 +94,7 @@ class DaemonFileTest {
         {"mtu": NaN} | NaN is not a value
         {"debug": True} | True is not a value
         {“debug”: true} | use straight double quotes
+        ```json | is Markdown
         {debug: true} | a key needs double quotes
         {"debug": true "icc": false} | a comma is missing
         {"labels": ["a=b"} | ] is missing before }
@@ -148,5 +149,12 @@ class DaemonFileTest {
         assertThat(read("", "--docker-name=*.example.com", "--docker-name=fd00::1").dockerNames)
                 .hasSize(2);
         assertThatThrownBy(() -> read("", "--docker-name=bad host!")).hasMessageStartingWith("invalid --docker-name");
+    }
+
+    @Test
+    void readsWhatProgramsWriteAndNamesWhatPeopleCannotSee() throws IOException {
+        var options = read("{\"max-concurrent-downloads\": 10.0, \"labels\": [\"zone =a\"]}");
+        assertThat(options.registries.settings().downloads()).isEqualTo(10);
+        assertThat(options.notes).singleElement().asString().contains("\"labels\" has a value with");
     }
 }
