@@ -109,6 +109,8 @@ class DockerImagesIT {
         assertThat(type("docker image prune --all --force"))
                 .contains("files:1", "Total reclaimed space:")
                 .doesNotContain("tool");
+        type("docker service scale user=0");
+        assertThat(type("muster image prune --all --force")).doesNotContain("tool");
         type("docker service rm user");
         Eventually.within(
                 SOON, () -> assertThat(type("muster image prune --all --force")).contains("Untagged: " + OWN));

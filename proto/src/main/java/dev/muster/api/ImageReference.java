@@ -123,6 +123,13 @@ public record ImageReference(String registry, String repository, Optional<String
         return new ImageReference(registry, repository, tag, Optional.of(pinned));
     }
 
+    /** Whether the text was an image's id, "sha256:…", which no registry can be asked for. */
+    public boolean isId() {
+        return name().equals(DOCKER_HUB + "/" + OFFICIAL + "sha256")
+                && digest.isEmpty()
+                && reference().matches("[0-9a-f]{4,64}");
+    }
+
     /** registry/repository, without tag and digest. */
     public String name() {
         return registry + "/" + repository;

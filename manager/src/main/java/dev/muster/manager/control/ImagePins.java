@@ -10,6 +10,12 @@ import java.util.Optional;
 /** Pins a service's image to the digest its tag stands for, so that all replicas run the same bytes. */
 final class ImagePins {
     /**
+     * The container label with the id that a local image had at the last deploy: a new id replaces the tasks. Such an
+     * image is not pinned, because each node that imports the same files gives them another id.
+     */
+    private static final String ID_LABEL = "muster.image-id";
+
+    /**
      * @param warning for the user, if the image could not be pinned
      * @param missing whether the reason is that the registry does not have the image
      */
@@ -33,10 +39,57 @@ final class ImagePins {
         this.resolver = resolver;
     }
 
-    /** The same spec with its image pinned; an image that has a digest already is left alone. */
+    /**
+     * The spec of a new or an updated service. An update that only sends the stored image back, as scaling does, never
+     * changes it.
+     */
+    Pinned decide(ServiceSpec spec, Optional<ServiceSpec> before, boolean resolve, String registryAuth) {
+        var sameImage = before.filter(old -> image(old).equals(image(spec)));
+        if (!resolve
+                && sameImage
+                        .filter(old -> id(old).isEmpty() || id(spec).isPresent())
+                        .isPresent()) {
+            return Pinned.quietly(spec);
+        }
+        return local(spec)
+                .orElseGet(() -> resolve
+                        ? pin(withId(spec, Optional.empty()), registryAuth).present()
+                        : Pinned.quietly(withId(spec, sameImage.flatMap(ImagePins::id))));
+    }
+
+    /** The spec for an image that has its name on this host from tag, load or import; empty for other images. */
+    Optional<Pinned> local(ServiceSpec spec) {
+        var image = image(spec);
+        var note = "image " + image + " has its name from tag, load or import on this manager, so no registry was"
+                + " asked. Each node uses its own image of that name, if it has one. `muster pull " + image
+                + "` returns to the registry's image.";
+        return resolver.localId(image).map(id -> new Pinned(withId(spec, Optional.of(id)), Optional.of(note), false));
+    }
+
+    private static String image(ServiceSpec spec) {
+        return spec.getTask().getContainer().getImage();
+    }
+
+    static Optional<String> id(ServiceSpec spec) {
+        return Optional.ofNullable(spec.getTask().getContainer().getLabelsMap().get(ID_LABEL));
+    }
+
+    static ServiceSpec withId(ServiceSpec spec, Optional<String> id) {
+        if (id.equals(id(spec))) {
+            return spec;
+        }
+        var changed = spec.toBuilder();
+        var container = changed.getTaskBuilder().getContainerBuilder().removeLabels(ID_LABEL);
+        id.ifPresent(value -> container.putLabels(ID_LABEL, value));
+        return changed.build();
+    }
+
+    /** The same spec with its image pinned; an id, and an image that has a digest already, are left alone. */
     Pinned pin(ServiceSpec spec, String registryAuth) {
-        var image = spec.getTask().getContainer().getImage();
-        if (ImageReference.find(image).flatMap(ImageReference::digest).isPresent()) {
+        var image = image(spec);
+        if (ImageReference.find(image)
+                .filter(ref -> ref.isId() || ref.digest().isPresent())
+                .isPresent()) {
             return Pinned.quietly(spec);
         }
         return switch (resolver.resolve(image, registryAuth)) {

@@ -2,6 +2,7 @@ package dev.muster.manager.control;
 
 import dev.muster.api.Platform;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Asks an image's registry which digest its tag stands for now. A boundary: the daemon gives the worker's registry
@@ -16,6 +17,11 @@ public interface ImageResolver {
      * @param registryAuth the X-Registry-Auth form of the credentials; empty: anonymous
      */
     Resolution resolve(String image, String registryAuth);
+
+    /** The id of the image that has this name on this host from tag, load or import. */
+    default Optional<String> localId(String image) {
+        return Optional.empty();
+    }
 
     sealed interface Resolution {}
 

@@ -56,9 +56,7 @@ public final class Services {
         var named = named(before, authorized);
         ControlFailure.check(() -> ServiceSpecCheck.check(named));
         check(before, named, "");
-        var pinned = request.getResolveImage()
-                ? pins.pin(authorized, request.getRegistryAuth()).present()
-                : ImagePins.Pinned.quietly(authorized);
+        var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);
         var written = transactions.write("CreateService", Service.class, (state, changes) -> {
             // The final name is chosen here: another service may have taken the first name while the registry was
@@ -166,9 +164,8 @@ public final class Services {
         checkUpdate(before, request);
         ControlFailure.check(() -> ServiceSpecCheck.checkChange(request.getSpec(), Optional.of(before.getSpec())));
         var authorized = withKeptAuth(before, request);
-        var pinned = request.getResolveImage()
-                ? pins.pin(authorized, auth(authorized)).present()
-                : ImagePins.Pinned.quietly(authorized);
+        var pinned =
+                pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
         var written = transactions.write("UpdateService", Service.class, (state, changes) -> {
             var service = Lookup.service(state, before.getId());
             checkUpdate(service, request);

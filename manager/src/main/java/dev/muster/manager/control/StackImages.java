@@ -7,6 +7,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,12 +43,17 @@ final class StackImages {
         var services = new ArrayList<ServiceSpec>();
         var answers = new LinkedHashMap<Question, Future<ImagePins.Pinned>>();
         var warnings = new ArrayList<String>();
+        var local = new HashMap<Integer, ImagePins.Pinned>();
         try (var registries = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var spec : request.getStack().getServicesList()) {
                 var deployed = state.serviceNamed(spec.getAnnotations().getName());
                 var authorized = Services.withAuth(spec, auth(spec, deployed, request.getRegistryAuthsMap()));
+                if (request.getResolveImage() == ResolveImage.NEVER
+                        || asks(request.getResolveImage(), spec, deployed)) {
+                    pins.local(authorized).ifPresent(found -> local.put(services.size(), found));
+                }
                 services.add(authorized);
-                if (asks(request.getResolveImage(), spec, deployed)) {
+                if (!local.containsKey(services.size() - 1) && asks(request.getResolveImage(), spec, deployed)) {
                     answers.computeIfAbsent(
                             question(authorized),
                             question -> registries.submit(() -> pins.pin(authorized, question.auth())));
@@ -56,7 +62,13 @@ final class StackImages {
             for (var i = 0; i < services.size(); i++) {
                 var spec = services.get(i);
                 var deployed = state.serviceNamed(spec.getAnnotations().getName());
-                if (asks(request.getResolveImage(), spec, deployed)) {
+                if (local.containsKey(i)) {
+                    services.set(i, local.get(i).spec());
+                    local.get(i)
+                            .warning()
+                            .filter(note -> !warnings.contains(note))
+                            .ifPresent(warnings::add);
+                } else if (asks(request.getResolveImage(), spec, deployed)) {
                     var pinned = answer(answers.get(question(spec)));
                     if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
                         StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
@@ -68,6 +80,8 @@ final class StackImages {
                             i, pinned.warning().isPresent() ? asDeployed(spec, deployed) : pinnedLike(spec, pinned));
                 } else if (request.getResolveImage() == ResolveImage.CHANGED) {
                     services.set(i, asDeployed(spec, deployed));
+                } else {
+                    services.set(i, withDeployedId(spec, deployed));
                 }
             }
         }
@@ -108,8 +122,16 @@ final class StackImages {
     /** The spec with the digest that the service runs now, if the service was deployed from the same image. */
     private static ServiceSpec asDeployed(ServiceSpec spec, Optional<Service> deployed) {
         return deployed.filter(service -> sameImage(spec, service))
-                .map(service -> withImage(spec, service.getSpec()))
+                .map(service -> withImage(withDeployedId(spec, deployed), service.getSpec()))
                 .orElse(spec);
+    }
+
+    /** A manager that lacks a local image of another manager restarts nothing. */
+    private static ServiceSpec withDeployedId(ServiceSpec spec, Optional<Service> deployed) {
+        return ImagePins.withId(
+                spec,
+                deployed.filter(service -> sameImage(spec, service))
+                        .flatMap(service -> ImagePins.id(service.getSpec())));
     }
 
     private static ServiceSpec pinnedLike(ServiceSpec spec, ImagePins.Pinned pinned) {

@@ -1,6 +1,7 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
+import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageDocuments.Configuration;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.RegistryRepository.Document;
@@ -105,13 +106,21 @@ public final class ContainerdImages implements ImageService {
                 return present.get();
             }
         }
+        if (ref.isId()
+                || (ref.digest().isEmpty()
+                        && record(ref).filter(ImageRecords::local).isPresent())) {
+            return withoutRegistry(ref)
+                    .orElseThrow(() -> new ImageFailure(
+                            Kind.NOT_FOUND,
+                            "image " + ref.familiar() + " is not on this node: `muster load` brings it here"));
+        }
         RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.TASK);
         ImageReference pinned;
         try {
             pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
         } catch (ImageFailure e) {
             // If the registry is down or no longer has the tag, use the local image.
-            return find(ref).orElseThrow(() -> e);
+            return withoutRegistry(ref).orElseThrow(() -> e);
         }
         try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
             Optional<ImageHandle> present = find(pinned);
@@ -122,11 +131,27 @@ public final class ContainerdImages implements ImageService {
         }
     }
 
+    private Optional<ImageHandle> withoutRegistry(ImageReference ref) {
+        record(ref).ifPresent(image -> {
+            records.touch(image.getName());
+            if (ImageRecords.held(image) || ImageFinder.mayBeId(ref)) {
+                records.markNeeded(image);
+            }
+        });
+        return find(ref);
+    }
+
+    private Optional<Image> record(ImageReference ref) {
+        return ImageFinder.mayBeId(ref) ? ImageFinder.record(records.all(), ref) : records.get(ref.toString());
+    }
+
     @Override
     public Optional<ImageHandle> find(ImageReference ref) {
-        Optional<String> digest = ref.digest().or(() -> records.digestOf(ref.toString()));
+        Optional<String> digest = ref.digest();
         if (digest.isEmpty()) {
-            return Optional.empty();
+            return record(ref)
+                    .flatMap(image -> find(ImageService.reference(image.getName())
+                            .withDigest(image.getTarget().getDigest())));
         }
         Optional<ImageHandle> remembered = known.find(ref.name(), digest.get());
         if (remembered.isPresent()) {
@@ -193,7 +218,7 @@ public final class ContainerdImages implements ImageService {
         try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
             Optional<String> before = records.digestOf(name);
             ImageHandle handle = pull(pinned, registry, true, progress);
-            records.get(handle.name()).ifPresent(image -> records.hold(name, image.getTarget()));
+            records.get(handle.name()).ifPresent(image -> records.hold(name, image.getTarget(), false));
             return new PulledImage(handle.digest(), !before.equals(Optional.of(handle.digest())));
         }
     }

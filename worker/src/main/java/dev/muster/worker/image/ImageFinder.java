@@ -6,6 +6,7 @@ import dev.muster.worker.image.ImageFailure.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -50,6 +51,36 @@ final class ImageFinder {
             }
         }
         throw new ImageFailure(Kind.NOT_FOUND, "No such image: " + ImageReference.familiar(text));
+    }
+
+    /**
+     * The record that a service's image stands for on this node: by name, or else by an id that only one image has. For
+     * an id, it is a name with the digest, which never moves to another image.
+     */
+    static Optional<Image> record(List<Image> images, ImageReference ref) {
+        var id = id(ref);
+        List<Image> found = images.stream()
+                .filter(image -> image.getName().equals(name(ref)))
+                .toList();
+        if (found.isEmpty() && id.matches()) {
+            found = images.stream()
+                    .filter(image -> image.getName().contains("@" + ALGORITHM + id.group(1)))
+                    .toList();
+        }
+        long digests = found.stream()
+                .map(image -> image.getTarget().getDigest())
+                .distinct()
+                .count();
+        return digests == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    /** Whether the reference can be an id, with or without "sha256:". */
+    static boolean mayBeId(ImageReference ref) {
+        return id(ref).matches();
+    }
+
+    private static Matcher id(ImageReference ref) {
+        return ID.matcher(ref.familiar().replaceFirst(":latest$", ""));
     }
 
     private static Optional<Found> named(List<Image> images, String text) {

@@ -78,7 +78,7 @@ final class ImageLoad {
     static void name(ImageParts parts, ImageReference name, StoredImage image) {
         String digest = image.top().digest();
         parts.records().create(name.name() + "@" + digest, image.target());
-        parts.records().hold(ImageFinder.name(name), image.target());
+        parts.records().hold(ImageFinder.name(name), image.target(), true);
         parts.records().remove(UNNAMED + "@" + digest, false);
     }
 }

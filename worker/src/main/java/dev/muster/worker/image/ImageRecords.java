@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
@@ -33,6 +34,12 @@ final class ImageRecords {
 
     /** The label on names that users gave. The collector and the pulls of services do not change these names. */
     static final String HELD = "dev.muster.held";
+
+    /** The label on names from tag, load and import, until they are pushed or pulled. They win over the registry's. */
+    private static final String LOCAL = "dev.muster.local";
+
+    /** The label on names by which a task has found an image that no registry gave it. */
+    private static final String NEEDED = "dev.muster.needed";
 
     /** A pull that takes longer, or whose process was killed, loses its protection. */
     private static final Duration LEASE = Duration.ofHours(24);
@@ -115,31 +122,50 @@ final class ImageRecords {
         String canonical = name.indexOf('@') >= 0 ? name : name.substring(0, name.lastIndexOf(':')) + "@" + digest;
         Optional<Image> target = get(canonical);
         if (target.isPresent()) {
-            put(name, target.get().getTarget(), false);
+            put(name, target.get().getTarget(), Map.of());
         }
     }
 
     void create(String name, Descriptor target) {
-        put(name, target, false);
+        put(name, target, Map.of());
     }
 
-    /** Points a name at an image at a user's request, and replaces any previous target. */
-    void hold(String name, Descriptor target) {
-        put(name, target, true);
+    /**
+     * Points a name at an image at a user's request, and replaces any previous target.
+     *
+     * @param local false if the registry has the image under this name
+     */
+    void hold(String name, Descriptor target, boolean local) {
+        put(name, target, Map.of(HELD, "true", LOCAL, Boolean.toString(local)));
+    }
+
+    static boolean local(Image image) {
+        return image.getLabelsOrDefault(LOCAL, "").equals("true");
+    }
+
+    void markNeeded(Image image) {
+        if (!needed(image)) {
+            label(image.getName(), NEEDED, "true");
+        }
+    }
+
+    static boolean needed(Image image) {
+        return image.containsLabels(NEEDED);
+    }
+
+    void markPushed(String name) {
+        label(name, LOCAL, "false");
     }
 
     static boolean held(Image image) {
         return image.containsLabels(HELD);
     }
 
-    private void put(String name, Descriptor target, boolean held) {
+    private void put(String name, Descriptor target, Map<String, String> more) {
         var labels = FieldMask.newBuilder().addPaths("target").addPaths("labels." + LAST_USED);
         Image.Builder named = Image.newBuilder().setName(name).setTarget(target).putLabels(LAST_USED, now().toString());
-        if (held) {
-            named.putLabels(HELD, "true");
-            labels.addPaths("labels." + HELD);
-        }
-        Image image = named.build();
+        more.keySet().forEach(label -> labels.addPaths("labels." + label));
+        Image image = named.putAllLabels(more).build();
         try {
             client.call(
                     "name image " + name,
@@ -163,18 +189,22 @@ final class ImageRecords {
 
     /** Records that the image was requested now. */
     void touch(String name) {
+        label(name, LAST_USED, now().toString());
+    }
+
+    private void label(String name, String label, String value) {
         Image image = Image.newBuilder()
                 .setName(name)
                 // containerd 1.7 and newer crash without a target, though the mask leaves it as it is.
                 .setTarget(Descriptor.getDefaultInstance())
-                .putLabels(LAST_USED, now().toString())
+                .putLabels(label, value)
                 .build();
         client.callUnlessGone(
-                "note the use of image " + name,
+                "label image " + name,
                 () -> client.images()
                         .update(UpdateImageRequest.newBuilder()
                                 .setImage(image)
-                                .setUpdateMask(FieldMask.newBuilder().addPaths("labels." + LAST_USED))
+                                .setUpdateMask(FieldMask.newBuilder().addPaths("labels." + label))
                                 .build()));
     }
 

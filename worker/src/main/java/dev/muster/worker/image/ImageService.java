@@ -20,8 +20,8 @@ public interface ImageService extends AutoCloseable {
     }
 
     /**
-     * Makes the image present and unpacked. A digest that is already present needs no network access. A tag is resolved
-     * at the registry; if the registry cannot be asked, the local image with that name is used. Several callers for the
+     * Makes the image present and unpacked. A digest that is already present needs no network access. An id, or a name
+     * from tag, load or import, is used as it is. Any other tag is resolved at the registry; if the registry cannot be asked, the local image with that name is used. Several callers for the
      * same image share one pull.
      *
      * @param registryAuth the X-Registry-Auth value that came with the service, or ""; sent to the image's own registry

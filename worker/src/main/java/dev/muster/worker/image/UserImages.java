@@ -9,10 +9,12 @@ import dev.muster.worker.runtime.containerd.SnapshotSizes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -168,7 +170,9 @@ public final class UserImages {
         String lease = parts.records().openLease();
         try {
             parts.complete(image, registryAuth, lease, PullProgress.ignored());
-            return new ImagePush(parts, ref, registryAuth).run(image, progress);
+            PushedImage pushed = new ImagePush(parts, ref, registryAuth).run(image, progress);
+            parts.records().markPushed(ref.toString());
+            return pushed;
         } finally {
             parts.records().closeLease(lease);
         }
@@ -254,6 +258,35 @@ public final class UserImages {
         List<UserImage> before = list();
         RemovedImages removed = removal.prune(before, which);
         return new Pruned(removed, removed.deleted().isEmpty() ? 0 : Math.max(0, bytes(before) - bytes(list())));
+    }
+
+    /** The id of the image that has this name from tag, load or import. Such a name wins over the registry's. */
+    public Optional<String> localId(String name) {
+        return ImageReference.find(name)
+                .filter(ref -> ref.digest().isEmpty())
+                .flatMap(ref -> parts.records().get(ref.toString()))
+                .filter(ImageRecords::local)
+                .map(image -> image.getTarget().getDigest());
+    }
+
+    /**
+     * The ids of the images that services need even without a task here, because no registry may have them.
+     *
+     * @param named the images of all services; empty on a worker, which knows only what its tasks have used
+     */
+    public Set<String> neededByServices(Optional<? extends Collection<String>> named) {
+        List<Image> all = parts.records().all();
+        List<Image> local = all.stream().filter(ImageRecords::local).toList();
+        Stream<Image> needed = named.isEmpty()
+                ? all.stream().filter(ImageRecords::needed)
+                : named.get().stream()
+                        .flatMap(name -> ImageReference.find(name).stream())
+                        .flatMap(ref -> ref.digest().isEmpty()
+                                ? ImageFinder.record(all, ref).stream()
+                                : local.stream()
+                                        .filter(image ->
+                                                image.getTarget().getDigest().equals(ref.reference())));
+        return needed.map(image -> image.getTarget().getDigest()).collect(Collectors.toSet());
     }
 
     /** The result of pruning. */

@@ -242,4 +242,34 @@ class UserImagesRealTest {
         assertThat(hand.prune(image -> image.digest().equals(digest)).bytes()).isPositive();
         assertThat(hand.list()).noneMatch(image -> image.digest().equals(digest));
     }
+
+    @Test
+    void aTaskFindsAnImageByItsIdAndByANameThatTheRegistryHasToo() throws Exception {
+        ImageReference name = pushed("rival");
+        ImageReference source = pushed("own");
+        String id =
+                hand.pull(source, "", registry.auth(), PullProgress.ignored()).digest();
+        hand.tag(id, name);
+        assertThat(hand.neededByServices(Optional.empty())).doesNotContain(id);
+
+        for (String image : List.of(name.toString(), id, id.substring(0, 19))) {
+            assertThat(images.ensure(ImageReference.parse(image), registry.auth(), PullProgress.ignored())
+                            .digest())
+                    .as(image)
+                    .isEqualTo(id);
+            assertThat(hand.neededByServices(Optional.of(List.of(image)))).containsExactly(id);
+        }
+        assertThat(hand.neededByServices(Optional.empty())).contains(id);
+        assertThatThrownBy(() ->
+                        images.ensure(ImageReference.parse("sha256:" + "0".repeat(64)), "", PullProgress.ignored()))
+                .hasMessageContaining("is not on this node");
+
+        assertThat(hand.localId(name.toString())).contains(id);
+        hand.pull(name, "", registry.auth(), PullProgress.ignored());
+        assertThat(hand.localId(name.toString())).as("after a pull").isEmpty();
+        hand.tag(id, name);
+        hand.push(name, registry.auth(), PullProgress.ignored());
+        assertThat(hand.localId(name.toString())).as("after a push").isEmpty();
+        hand.remove(id, true);
+    }
 }

@@ -34,7 +34,9 @@ import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.rpc.RpcCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The HTTP routes of this host: Muster's calls and the Docker-compatible API. */
 final class ApiRoutes {
@@ -77,6 +79,7 @@ final class ApiRoutes {
                 .addTo(router);
         new DockerImages(
                         host.worker().userImages(),
+                        () -> imagesOfServices(part),
                         host.sources().clock(),
                         host.worker().events())
                 .addTo(router);
@@ -114,6 +117,15 @@ final class ApiRoutes {
                         host.facts().hostname(),
                         host.sources().clock(),
                         write -> Thread.ofVirtual().name("audit").start(write)));
+    }
+
+    private static Optional<Set<String>> imagesOfServices(ClusterPart part) {
+        return part.member()
+                .flatMap(Member::manager)
+                .map(manager -> manager.states().current().services().values().stream()
+                        .map(service ->
+                                service.getSpec().getTask().getContainer().getImage())
+                        .collect(Collectors.toSet()));
     }
 
     /** The networks that this host's containers are attached to. */

@@ -20,7 +20,10 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The images that this node has: {@code docker images}, {@code tag}, {@code rmi}. */
@@ -28,10 +31,18 @@ public final class DockerImages {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final UserImages images;
+    private final Supplier<Optional<Set<String>>> ofServices;
     private final InstantSource clock;
     private final HostEvents events;
 
-    public DockerImages(UserImages images, InstantSource clock, HostEvents events) {
+    /**
+     * Serves this node's images.
+     *
+     * @param ofServices the images that the cluster's services name; empty unless this node is a manager
+     */
+    public DockerImages(
+            UserImages images, Supplier<Optional<Set<String>>> ofServices, InstantSource clock, HostEvents events) {
+        this.ofServices = ofServices;
         this.events = events;
         this.images = images;
         this.clock = clock;
@@ -140,7 +151,10 @@ public final class DockerImages {
 
     private void prune(Exchange exchange) throws IOException {
         var choice = ImageChoice.pruned(new DockerRequest(exchange).filters(), clock.instant());
-        UserImages.Pruned pruned = ImageAnswers.ask(() -> images.prune(choice));
+        UserImages.Pruned pruned = ImageAnswers.ask(() -> {
+            Set<String> needed = images.neededByServices(ofServices.get());
+            return images.prune(choice.and(image -> !needed.contains(image.digest())));
+        });
         ObjectNode body = JSON.createObjectNode();
         body.set("ImagesDeleted", report(pruned.removed()));
         respond(exchange, body.put("SpaceReclaimed", pruned.bytes()));

@@ -53,7 +53,8 @@ public final class Host implements AutoCloseable {
         this.worker = worker;
         this.containerdVersion = worker.containerdVersion();
         this.images = new RegistryDigests(
-                new RegistryClient(new RegistryHosts(options.registries.settings()), sources.nanoTime()));
+                new RegistryClient(new RegistryHosts(options.registries.settings()), sources.nanoTime()),
+                worker.userImages());
     }
 
     /**

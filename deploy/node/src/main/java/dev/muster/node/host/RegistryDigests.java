@@ -6,7 +6,10 @@ import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.RegistryClient;
 import dev.muster.worker.image.ResolvedImage;
+import dev.muster.worker.image.UserImages;
+import dev.muster.worker.runtime.RuntimeFailure;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -21,10 +24,12 @@ public final class RegistryDigests implements ImageResolver, AutoCloseable {
     private static final Duration BOUND = Duration.ofSeconds(12);
 
     private final RegistryClient registries;
+    private final UserImages here;
     private final DigestResolver digests;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    RegistryDigests(RegistryClient registries) {
+    RegistryDigests(RegistryClient registries, UserImages here) {
+        this.here = here;
         this.registries = registries;
         this.digests = new DigestResolver(registries);
     }
@@ -40,12 +45,28 @@ public final class RegistryDigests implements ImageResolver, AutoCloseable {
         }
     }
 
+    @Override
+    public Optional<String> localId(String image) {
+        try {
+            return here.localId(image);
+        } catch (RuntimeFailure _) {
+            // A manager whose containerd is down must still deploy services to other nodes.
+            return Optional.empty();
+        }
+    }
+
     /**
-     * Resolves the image at its registry.
+     * Resolves the image at its registry. Refuses ids and local names, so that Docker's clients do not pin them.
      *
      * @throws ImageFailure if the registry refuses or does not answer in time
      */
     public ResolvedImage find(String image, String registryAuth) {
+        if (ImageService.reference(image).isId() || localId(image).isPresent()) {
+            throw new ImageFailure(
+                    ImageFailure.Kind.NOT_FOUND,
+                    "image " + image
+                            + " is an id, or has its name from tag, load or import: no registry is asked for it");
+        }
         return ask("the registry of " + image, () -> digests.resolve(ImageService.reference(image), registryAuth));
     }
 

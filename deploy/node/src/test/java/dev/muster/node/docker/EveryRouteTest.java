@@ -77,7 +77,7 @@ class EveryRouteTest {
                                 throw new IllegalStateException("nobody asks");
                             })
                             .addTo(router);
-                    new DockerImages(images(), InstantSource.system(), new HostEvents()).addTo(router);
+                    new DockerImages(images(), Optional::empty, InstantSource.system(), new HostEvents()).addTo(router);
                     new DockerTransfers(images(), new HostEvents()).addTo(router);
                     new DockerSystem(
                                     NodeInfoResponse::getDefaultInstance,
