@@ -137,7 +137,7 @@ final class SandboxBuilder {
      * Recreates the links that a sandbox has lost. Returns true if there were any: its tables must then be rewritten.
      */
     boolean mend(SandboxRecord record) {
-        var plugs = plugs(record.spec());
+        var plugs = plugs(record);
         var lost = plugs.stream()
                 .filter(plug -> plug.network.lost(plug.address.address()))
                 .toList();
@@ -146,25 +146,24 @@ final class SandboxBuilder {
             return false;
         }
         try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
-            namespace.run(() -> connect(lost, egress, plugs.size(), namespace));
+            namespace.run(() -> connect(lost, egress, record.egressPosition(), namespace));
         }
         return true;
     }
 
-    /** Replaces all links of a sandbox, since their names follow from their order. Sockets notice nothing if their address stays. */
+    /** Replaces all links of a sandbox. Sockets notice nothing if their address stays. */
     SandboxRecord relink(SandboxRecord before, SandboxSpec spec, Set<Ipv4> usedEgress) {
         var egress = egress(spec, usedEgress).map(before.egress()::orElse);
-        var after = new SandboxRecord(
-                spec, egress, before.hostPorts(), before.dnsUdpPort(), before.dnsTcpPort(), before.zones());
-        var old = plugs(before.spec());
-        var plugs = plugs(after.spec());
+        var after = before.relinked(spec, egress);
+        var old = plugs(before);
+        var plugs = plugs(after);
         unplug(old, before.egress());
         try (var namespace = pins.open(PIN_PREFIX + after.spec().id())) {
             namespace.run(() -> {
                 var links = new SandboxLinks();
-                IntStream.rangeClosed(0, old.size()).forEach(links::remove);
+                IntStream.range(0, before.links().size()).forEach(links::remove);
                 links.carryOut();
-                connect(plugs, after.egress(), plugs.size(), namespace);
+                connect(plugs, after.egress(), after.egressPosition(), namespace);
             });
         }
         return after;
@@ -195,18 +194,18 @@ final class SandboxBuilder {
                 SandboxTable.anew(
                         record.dnsUdpPort(),
                         record.dnsTcpPort(),
-                        ingress(plugs(record.spec()), record.egress(), record.zones())));
+                        ingress(plugs(record), record.egress(), record.zones())));
     }
 
     /** Tells a sandbox on the ingress network through which hosts clients come in. */
     void welcome(SandboxRecord record) {
-        ingress(plugs(record.spec()), record.egress(), record.zones())
+        ingress(plugs(record), record.egress(), record.zones())
                 .ifPresent(on -> inside(record, SandboxTable.entries(on.entries())));
     }
 
     /** Lets a sandbox answer over IPv6 on the links through which IPv6 clients may come. Idempotent. */
     void answerIpv6(SandboxRecord record) {
-        var plugs = plugs(record.spec());
+        var plugs = plugs(record);
         var mesh = plugs.stream()
                 .filter(plug -> plug.network.tables().ingress() && networks.meshHasIpv6())
                 .findFirst();
@@ -224,8 +223,8 @@ final class SandboxBuilder {
                         plug.address,
                         plug.network.tables().nodeAddress().address(),
                         REPLY_TABLE));
-                direct.ifPresent(address ->
-                        links.answerIpv6(plugs.size(), host.egressAddress(address), host.gateway(), REPLY_TABLE + 1));
+                direct.ifPresent(address -> links.answerIpv6(
+                        record.egressPosition(), host.egressAddress(address), host.gateway(), REPLY_TABLE + 1));
                 links.carryOut();
             });
         }
@@ -257,6 +256,16 @@ final class SandboxBuilder {
                 }
             });
         }
+    }
+
+    private List<Plug> plugs(SandboxRecord record) {
+        var attachments = record.spec().attachments();
+        return plugs(record.spec()).stream()
+                .map(plug -> new Plug(
+                        plug.network,
+                        plug.address,
+                        record.links().indexOf(attachments.get(plug.position).getNetworkId())))
+                .toList();
     }
 
     private List<Plug> plugs(SandboxSpec spec) {

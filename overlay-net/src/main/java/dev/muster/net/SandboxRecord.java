@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param hostPorts with published ports filled in
  * @param dnsUdpPort where its resolver listens
  * @param zones whether its tables track the connections of each entry host separately
+ * @param links what each of its interfaces leads to, from eth0 on: a network's id, the egress bridge, or nothing
  */
 record SandboxRecord(
         SandboxSpec spec,
@@ -29,15 +30,57 @@ record SandboxRecord(
         List<PortConfig> hostPorts,
         int dnsUdpPort,
         int dnsTcpPort,
-        boolean zones) {
+        boolean zones,
+        List<String> links) {
     private static final String FORMAT = "muster-sandbox 1";
+    private static final String EGRESS = "egress";
+    private static final String UNUSED = "-";
 
     SandboxRecord {
         hostPorts = List.copyOf(hostPorts);
+        links = List.copyOf(links);
+    }
+
+    /** A new sandbox has its networks in their order, then the egress bridge. */
+    SandboxRecord(
+            SandboxSpec spec,
+            Optional<Ipv4> egress,
+            List<PortConfig> hostPorts,
+            int dnsUdpPort,
+            int dnsTcpPort,
+            boolean zones) {
+        this(spec, egress, hostPorts, dnsUdpPort, dnsTcpPort, zones, links(spec, egress));
+    }
+
+    private static List<String> links(SandboxSpec spec, Optional<Ipv4> egress) {
+        return Stream.concat(
+                        spec.attachments().stream().map(NetworkAttachment::getNetworkId),
+                        egress.stream().map(_ -> EGRESS))
+                .toList();
+    }
+
+    /** The sandbox in other networks. An interface that stays keeps its name, and a new one gets the first free name. */
+    SandboxRecord relinked(SandboxSpec next, Optional<Ipv4> nextEgress) {
+        var wanted = links(next, nextEgress);
+        var all = new ArrayList<>(links);
+        all.replaceAll(link -> wanted.contains(link) ? link : UNUSED);
+        for (var link : wanted) {
+            if (!all.contains(link) && all.contains(UNUSED)) {
+                all.set(all.indexOf(UNUSED), link);
+            } else if (!all.contains(link)) {
+                all.add(link);
+            }
+        }
+        return new SandboxRecord(next, nextEgress, hostPorts, dnsUdpPort, dnsTcpPort, zones, all);
+    }
+
+    /** Negative if it has no link to the egress bridge. */
+    int egressPosition() {
+        return links.indexOf(EGRESS);
     }
 
     SandboxRecord withDnsPorts(int udp, int tcp) {
-        return new SandboxRecord(spec, egress, hostPorts, udp, tcp, zones);
+        return new SandboxRecord(spec, egress, hostPorts, udp, tcp, zones, links);
     }
 
     String encode() {
@@ -61,6 +104,7 @@ record SandboxRecord(
         lines.add(line("wants-egress", Boolean.toString(spec.egress())));
         egress.ifPresent(address -> lines.add(line("egress", address.toString())));
         lines.add(line("resolver", Integer.toString(dnsUdpPort), Integer.toString(dnsTcpPort)));
+        lines.add(line("links", links.toArray(String[]::new)));
         if (zones) {
             lines.add("zones");
         }
@@ -85,13 +129,15 @@ record SandboxRecord(
                 single(lines, "dns-search"),
                 single(lines, "dns-options"),
                 Boolean.parseBoolean(single(lines, "wants-egress").getFirst()));
+        var egress = all(lines, "egress").stream().findFirst().map(values -> Ipv4.parse(values.getFirst()));
         return new SandboxRecord(
                 spec,
-                all(lines, "egress").stream().findFirst().map(values -> Ipv4.parse(values.getFirst())),
+                egress,
                 all(lines, "port").stream().map(SandboxRecord::port).toList(),
                 Integer.parseInt(resolver.get(0)),
                 Integer.parseInt(resolver.get(1)),
-                lines.contains("zones"));
+                lines.contains("zones"),
+                all(lines, "links").stream().findFirst().orElse(links(spec, egress)));
     }
 
     private static NetworkAttachment attachment(List<String> values) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SandboxRecordTest {
@@ -50,6 +51,33 @@ final class SandboxRecordTest {
         assertThatThrownBy(() -> SandboxRecord.decode("something else\n")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> SandboxRecord.decode("muster-sandbox 1\nid x\n"))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private static SandboxSpec in(String... networks) {
+        var attachments = Stream.of(networks)
+                .map(id -> NetworkAttachment.newBuilder()
+                        .setNetworkId(id)
+                        .setAddress("10.0.1.5/24")
+                        .build())
+                .toList();
+        return new SandboxSpec("t", "h", attachments, List.of(), List.of(), List.of(), List.of(), true);
+    }
+
+    @Test
+    void anInterfaceKeepsItsNameWhenNetworksComeAndGo() {
+        var egress = Optional.of(Ipv4.parse("172.18.0.2"));
+        var two = new SandboxRecord(in(), egress, List.of(), 1, 2, true).relinked(in("a", "b"), egress);
+        assertThat(two.links()).containsExactly("egress", "a", "b");
+        var one = SandboxRecord.decode(two.relinked(in("b"), egress).encode());
+        assertThat(one.relinked(in("b", "c"), egress).links()).containsExactly("egress", "c", "b");
+    }
+
+    @Test
+    void aRecordThatNamesNoLinksHasThemInTheOrderOfANewSandbox() {
+        var record = new SandboxRecord(in("a"), Optional.of(Ipv4.parse("172.18.0.2")), List.of(), 1, 2, true);
+        assertThat(SandboxRecord.decode(record.encode().replaceFirst("links.*\n", ""))
+                        .links())
+                .containsExactly("a", "egress");
     }
 
     @Test
