@@ -2,6 +2,7 @@ package dev.muster.manager.placement;
 
 import dev.muster.api.GenericResource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,10 +63,16 @@ public final class GenericPool {
         }
     }
 
-    /** Whether a reservation, which names a number of each kind, could be met. */
+    /** Whether a reservation, which asks for numbers of a kind or for single ones by name, could be met. */
     public boolean covers(List<GenericResource> wanted) {
         var totals = new TreeMap<String, Long>();
-        wanted.forEach(resource -> totals.merge(resource.getKind(), resource.getDiscrete(), Long::sum));
+        for (var resource : wanted) {
+            if (resource.hasNamed()
+                    && !named.getOrDefault(resource.getKind(), new TreeSet<>()).contains(resource.getNamed())) {
+                return false;
+            }
+            totals.merge(resource.getKind(), resource.hasNamed() ? 1 : resource.getDiscrete(), Long::sum);
+        }
         return totals.entrySet().stream().allMatch(entry -> available(entry.getKey()) >= entry.getValue());
     }
 
@@ -75,7 +82,10 @@ public final class GenericPool {
             return Optional.empty();
         }
         var claimed = new ArrayList<GenericResource>();
-        for (var resource : wanted) {
+        // Names first, or a number could take them.
+        for (var resource : wanted.stream()
+                .sorted(Comparator.comparing(GenericResource::hasDiscrete))
+                .toList()) {
             var part = pick(resource);
             take(part);
             claimed.addAll(part);
@@ -85,7 +95,7 @@ public final class GenericPool {
 
     private List<GenericResource> pick(GenericResource wanted) {
         var names = named.get(wanted.getKind());
-        if (names == null || names.isEmpty()) {
+        if (wanted.hasNamed() || names == null || names.isEmpty()) {
             return List.of(wanted);
         }
         return names.stream()

@@ -88,6 +88,12 @@ final class FilterDetails {
                 .ifPresent(free -> parts.add("a task reserves " + cpus(reserved.getNanoCpus()) + " CPUs, and at most "
                         + cpus(free) + " are free there"));
         for (var generic : reserved.getGenericList()) {
+            var alone = Resources.newBuilder().addGeneric(generic).build();
+            if (generic.hasNamed()
+                    && leftOut.stream().noneMatch(candidate -> candidate.free().covers(alone))) {
+                parts.add("a task reserves " + cut(generic.getKind() + "=" + generic.getNamed())
+                        + ", which is not free there");
+            }
             most(leftOut, free -> free.generic(generic.getKind()), generic.getDiscrete())
                     .ifPresent(free -> parts.add("a task reserves " + generic.getDiscrete() + " "
                             + cut(generic.getKind()) + ", and at most " + free + " is free there"));

@@ -2,6 +2,7 @@ package dev.muster.manager.state;
 
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.GenericResource;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.PortAddresses;
 import java.util.Optional;
@@ -38,6 +39,9 @@ public final class FeatureLevels {
     /** The role responder: an older manager would let nobody in who has it. */
     private static final int RESPONDERS = 6;
 
+    /** Reservations of generic resources by name: an older leader would place the tasks without them. */
+    private static final int NAMED_RESERVATIONS = 6;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -53,6 +57,15 @@ public final class FeatureLevels {
                 || change.getObject().getCluster().getApiClientsList().stream()
                         .anyMatch(client -> client.getRole().equals("responder"))) {
             return RESPONDERS;
+        }
+        var reserved = change.getObject()
+                .getService()
+                .getSpec()
+                .getTask()
+                .getResources()
+                .getReservations();
+        if (reserved.getGenericList().stream().anyMatch(GenericResource::hasNamed)) {
+            return NAMED_RESERVATIONS;
         }
         if (change.getObject().getNetwork().getSpec().getIpv6()) {
             return DUAL_STACK;

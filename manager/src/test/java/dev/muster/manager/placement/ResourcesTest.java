@@ -26,6 +26,16 @@ class ResourcesTest {
     }
 
     @Test
+    void aResourceThatIsAskedForByNameIsThatOne() {
+        var pool = new GenericPool(List.of(named("gpu", "a"), named("gpu", "b")));
+        assertThat(pool.covers(List.of(named("gpu", "c")))).isFalse();
+        assertThat(pool.covers(List.of(named("gpu", "a"), number("gpu", 2)))).isFalse();
+        assertThat(pool.claim(List.of(number("gpu", 1), named("gpu", "a"))))
+                .contains(List.of(named("gpu", "a"), named("gpu", "b")));
+        assertThat(pool.covers(List.of(named("gpu", "a")))).isFalse();
+    }
+
+    @Test
     void whatIsAskedForTwiceIsCountedTogether() {
         var pool = new GenericPool(List.of(number("gpu", 3)));
         assertThat(pool.covers(List.of(number("gpu", 2), number("gpu", 2)))).isFalse();

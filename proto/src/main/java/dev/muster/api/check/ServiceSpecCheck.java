@@ -5,6 +5,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Dependency;
 import dev.muster.api.Driver;
 import dev.muster.api.EndpointSpec;
+import dev.muster.api.GenericResource;
 import dev.muster.api.LogSettings;
 import dev.muster.api.Names;
 import dev.muster.api.PortAddresses;
@@ -137,10 +138,11 @@ public final class ServiceSpecCheck {
             throw SpecFailure.invalid(
                     "invalid pids limit " + resources.getLimits().getPids() + ": Must not be negative");
         }
+        var named = new HashSet<GenericResource>();
         for (var generic : resources.getReservations().getGenericList()) {
-            if (!generic.hasDiscrete() || generic.getDiscrete() <= 0) {
+            if (generic.getNamed().isEmpty() ? generic.getDiscrete() <= 0 : !named.add(generic)) {
                 throw SpecFailure.invalid("invalid generic resource '" + generic.getKind()
-                        + "': a service asks for a number of them, greater than zero");
+                        + "': a service asks for a number of them, greater than zero, or once for each name");
             }
         }
     }

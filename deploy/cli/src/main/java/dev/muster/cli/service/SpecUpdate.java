@@ -2,6 +2,7 @@ package dev.muster.cli.service;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
+import dev.muster.api.GenericResource;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Limits;
 import dev.muster.api.Placement;
@@ -127,8 +128,10 @@ final class SpecUpdate {
         flags.find("limit-pids").ifPresent(_ -> limits.setPids(flags.number("limit-pids")));
         flags.find("reserve-cpu").ifPresent(_ -> reserved.setNanoCpus(flags.nanoCpus("reserve-cpu")));
         flags.find("reserve-memory").ifPresent(_ -> reserved.setMemoryBytes(flags.bytes("reserve-memory")));
-        var generic = new TreeMap<String, dev.muster.api.GenericResource>();
-        reserved.getGenericList().forEach(resource -> generic.put(resource.getKind(), resource));
+        var generic = new TreeMap<String, List<GenericResource>>();
+        reserved.getGenericList()
+                .forEach(resource -> generic.computeIfAbsent(resource.getKind(), _ -> new ArrayList<>())
+                        .add(resource));
         for (String kind : flags.list("generic-resource-rm")) {
             if (generic.remove(kind) == null) {
                 throw new CommandFailure("could not find generic-resource `" + kind + "` to remove it");
@@ -136,8 +139,9 @@ final class SpecUpdate {
         }
         flags.list("generic-resource-add").stream()
                 .map(Pairs::genericResource)
-                .forEach(resource -> generic.put(resource.getKind(), resource));
-        reserved.clearGeneric().addAllGeneric(generic.values());
+                .forEach(resource -> generic.put(resource.getKind(), List.of(resource)));
+        reserved.clearGeneric();
+        generic.values().forEach(reserved::addAllGeneric);
     }
 
     private void placement(TaskSpec.Builder task) {
