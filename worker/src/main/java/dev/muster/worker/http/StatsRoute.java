@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class StatsRoute {
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final ContainerStats NOTHING =
+            new ContainerStats(Duration.ZERO, ContainerStats.CpuDetails.NONE, 0, 0, 0, 0, List.of());
+    private static final Look NO_LOOK =
+            new Look(Instant.EPOCH, Optional.empty(), new HostUsage.Processors(Duration.ZERO, 0));
 
     private final Containers containers;
     private final HostUsage host;
@@ -78,13 +83,14 @@ final class StatsRoute {
                 .put("name", "/" + container.name())
                 .put("read", now.time().toString())
                 .put("preread", before.map(look -> look.time().toString()).orElse("0001-01-01T00:00:00Z"));
-        now.used().ifPresent(used -> {
-            json.putObject("pids_stats").put("current", used.pids()).put("limit", used.pidsLimit());
-            json.set("blkio_stats", disks(used));
-            json.set("memory_stats", memory(used));
-        });
+        // Scripts index these fields without checking, so they are always there.
+        var used = now.used().orElse(NOTHING);
+        json.put("num_procs", 0).putObject("storage_stats");
+        json.putObject("pids_stats").put("current", used.pids()).put("limit", used.pidsLimit());
+        json.set("blkio_stats", disks(used));
+        json.set("memory_stats", memory(used, now.used().isPresent() ? host.memoryBytes() : 0));
         json.set("cpu_stats", processors(now));
-        json.set("precpu_stats", before.map(StatsRoute::processors).orElseGet(Asked.JSON::createObjectNode));
+        json.set("precpu_stats", processors(before.orElse(NO_LOOK)));
         if (now.used().isPresent() && container.pid() > 0) {
             json.set("networks", NetworkTraffic.of(container.pid()));
         }
@@ -93,22 +99,26 @@ final class StatsRoute {
 
     private static ObjectNode processors(Look look) {
         var json = Asked.JSON.createObjectNode();
+        var used = look.used().orElse(NOTHING);
         json.putObject("cpu_usage")
-                .put(
-                        "total_usage",
-                        look.used().map(used -> used.cpuTime().toNanos()).orElse(0L));
+                .put("total_usage", used.cpuTime().toNanos())
+                .put("usage_in_kernelmode", used.cpu().kernel().toNanos())
+                .put("usage_in_usermode", used.cpu().user().toNanos());
+        json.putObject("throttling_data")
+                .put("periods", used.cpu().periods())
+                .put("throttled_periods", used.cpu().throttledPeriods())
+                .put("throttled_time", used.cpu().throttled().toNanos());
         return json.put("system_cpu_usage", look.processors().time().toNanos())
                 .put("online_cpus", look.processors().number());
     }
 
-    /** Without a limit, the host's memory is reported as the limit. */
-    private ObjectNode memory(ContainerStats used) {
-        long all = host.memoryBytes();
+    /** @param all reported as the limit if there is no lower one */
+    private static ObjectNode memory(ContainerStats used, long all) {
         long limit = used.memoryLimitBytes() == 0 ? all : Math.min(used.memoryLimitBytes(), all);
         var json =
                 Asked.JSON.createObjectNode().put("usage", used.memoryBytes()).put("limit", limit);
         // The reported usage already excludes reclaimable cache.
-        json.putObject("stats").put("inactive_file", 0);
+        json.putObject("stats").put("inactive_file", 0).put("cache", 0);
         return json;
     }
 

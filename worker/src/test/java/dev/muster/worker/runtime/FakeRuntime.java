@@ -271,6 +271,8 @@ public final class FakeRuntime implements ContainerRuntime {
                 .filter(each -> each.phase == Phase.RUNNING)
                 .map(each -> new ContainerStats(
                         Duration.ofMillis(10),
+                        new ContainerStats.CpuDetails(
+                                Duration.ofMillis(7), Duration.ofMillis(3), 5, 2, Duration.ofMillis(1)),
                         1 << 20,
                         each.plan.resources().getLimits().getMemoryBytes(),
                         1,

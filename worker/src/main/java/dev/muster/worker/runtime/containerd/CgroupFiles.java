@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,9 @@ final class CgroupFiles {
 
     /** Version 1 says "no limit" with a number near the largest, rounded to pages. */
     private static final long NO_LIMIT_FROM = 1L << 62;
+
+    /** USER_HZ, the unit of version 1's times. */
+    private static final Duration TICK = Duration.ofMillis(10);
 
     private CgroupFiles() {}
 
@@ -94,8 +98,15 @@ final class CgroupFiles {
                 return Optional.empty();
             }
             long used = number(directory.resolve("memory.current"));
+            var cpu = fields(directory.resolve("cpu.stat"));
             return Optional.of(new ContainerStats(
-                    Duration.ofNanos(field(directory.resolve("cpu.stat"), "usage_usec") * 1000),
+                    Duration.ofNanos(cpu.applyAsLong("usage_usec") * 1000),
+                    new ContainerStats.CpuDetails(
+                            Duration.ofNanos(cpu.applyAsLong("user_usec") * 1000),
+                            Duration.ofNanos(cpu.applyAsLong("system_usec") * 1000),
+                            cpu.applyAsLong("nr_periods"),
+                            cpu.applyAsLong("nr_throttled"),
+                            Duration.ofNanos(cpu.applyAsLong("throttled_usec") * 1000)),
                     Math.max(0, used - field(directory.resolve("memory.stat"), "inactive_file")),
                     number(directory.resolve("memory.max")),
                     number(directory.resolve("pids.current")),
@@ -107,8 +118,16 @@ final class CgroupFiles {
         }
         long used = number(path("memory", cgroup, "memory.usage_in_bytes"));
         long limit = number(path("memory", cgroup, "memory.limit_in_bytes"));
+        var ticks = fields(path("cpuacct", cgroup, "cpuacct.stat"));
+        var cpu = fields(path("cpu", cgroup, "cpu.stat"));
         return Optional.of(new ContainerStats(
                 Duration.ofNanos(number(path("cpuacct", cgroup, "cpuacct.usage"))),
+                new ContainerStats.CpuDetails(
+                        TICK.multipliedBy(ticks.applyAsLong("user")),
+                        TICK.multipliedBy(ticks.applyAsLong("system")),
+                        cpu.applyAsLong("nr_periods"),
+                        cpu.applyAsLong("nr_throttled"),
+                        Duration.ofNanos(cpu.applyAsLong("throttled_time"))),
                 Math.max(0, used - field(path("memory", cgroup, "memory.stat"), "total_inactive_file")),
                 limit >= NO_LIMIT_FROM ? 0 : limit,
                 number(path("pids", cgroup, "pids.current")),
@@ -149,15 +168,21 @@ final class CgroupFiles {
 
     /** The number after a key in a file of "key number" lines; 0 if absent. */
     private static long field(Path file, String key) {
+        return fields(file).applyAsLong(key);
+    }
+
+    /** The same for several keys, with one read. */
+    private static ToLongFunction<String> fields(Path file) {
         try {
-            for (String line : Files.readAllLines(file)) {
-                if (line.startsWith(key + " ")) {
-                    return Long.parseLong(line.substring(key.length() + 1).strip());
-                }
-            }
-            return 0;
-        } catch (IOException | NumberFormatException e) {
-            return 0;
+            List<String> lines = Files.readAllLines(file);
+            return key -> lines.stream()
+                    .filter(line -> line.startsWith(key + " "))
+                    .mapToLong(line ->
+                            Long.parseLong(line.substring(key.length() + 1).strip()))
+                    .findFirst()
+                    .orElse(0);
+        } catch (IOException e) {
+            return _ -> 0;
         }
     }
 }
