@@ -19,6 +19,7 @@ import dev.muster.worker.agent.ClusterListener;
 import dev.muster.worker.agent.ManagerLinks;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalones;
+import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.http.ContainerApi;
 import dev.muster.worker.image.ContainerdImages;
@@ -145,6 +146,7 @@ public final class WorkerNode implements AutoCloseable {
                 this::description,
                 new HostUsage(Path.of("/proc"), config.dataDir()),
                 containerApi,
+                id -> containers.exact(id).map(TaskContainer::assigned),
                 volumes(),
                 sources.random().split());
     }

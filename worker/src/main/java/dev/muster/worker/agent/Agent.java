@@ -24,8 +24,10 @@ import dev.muster.worker.volume.NodeVolumes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,7 @@ public final class Agent implements AutoCloseable {
      * @param description supplies this node's description; called repeatedly
      * @param host reads the host's resource usage
      * @param containers handles the container requests that managers forward from users
+     * @param tasks finds a task, or a stand-alone container in that form, by its container's id
      */
     public Agent(
             NodeServices node,
@@ -68,6 +71,7 @@ public final class Agent implements AutoCloseable {
             Supplier<NodeDescription> description,
             HostUsage host,
             Handler containers,
+            Function<String, Optional<AssignedTask>> tasks,
             NodeVolumes volumes,
             RandomGenerator random) {
         this.node = node;
@@ -77,8 +81,8 @@ public final class Agent implements AutoCloseable {
         this.roster = new TaskRoster(node, listener);
         this.usage = new UsageMeter(host, node.runtime(), roster::running, node.nanoClock());
         this.logs = new LogShipper(roster, node.logs(), node.nanoClock());
-        this.execs =
-                new ExecServer(node.runtime(), node.events(), new VolumeAnswers(volumes), containers, node.nanoClock());
+        this.execs = new ExecServer(
+                node.runtime(), node.events(), tasks, new VolumeAnswers(volumes), containers, node.nanoClock());
         this.applier = new AssignmentApplier(node.journal(), roster, node.networks(), networks, logs::tasksChanged);
     }
 

@@ -1,5 +1,6 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.ContainerSpec;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
@@ -14,6 +15,8 @@ import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
+import dev.muster.worker.task.AssignedTask;
+import dev.muster.worker.task.ContainerEvents;
 import dev.muster.worker.task.TaskNames;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -43,21 +47,27 @@ final class ExecServer {
 
     private final ContainerRuntime runtime;
     private final HostEvents events;
+    private final Function<String, Optional<AssignedTask>> tasks;
     private final VolumeAnswers volumes;
     private final PassedRequests requests;
     private final LongSupplier nanoClock;
     private final Semaphore places = new Semaphore(MOST);
     private final Map<String, Conversation<ExecOutput, ExecInput>> running = new ConcurrentHashMap<>();
 
-    /** @param containers handles all container requests other than commands */
+    /**
+     * @param tasks finds a task, or a stand-alone container in that form, by its container's id
+     * @param containers handles all container requests other than commands
+     */
     ExecServer(
             ContainerRuntime runtime,
             HostEvents events,
+            Function<String, Optional<AssignedTask>> tasks,
             VolumeAnswers volumes,
             Handler containers,
             LongSupplier nanoClock) {
         this.runtime = runtime;
         this.events = events;
+        this.tasks = tasks;
         this.volumes = volumes;
         this.requests = new PassedRequests(containers);
         this.nanoClock = nanoClock;
@@ -130,22 +140,28 @@ final class ExecServer {
         if (!places.tryAcquire()) {
             return failure(1, "this node runs " + MOST + " commands in containers already: end one of them");
         }
-        try (var command = runtime.begin(TaskNames.containerId(order.getTask()), command(order), order.getInput())) {
-            manager.send(ExecOutput.newBuilder()
-                    .setStarted(
-                            ExecStarted.newBuilder().setTaskId(order.getTask()).setPid(command.pid()))
-                    .build());
+        try {
             var id = TaskNames.containerId(order.getTask());
+            var task = tasks.apply(id);
+            var told = task.map(found -> new ContainerEvents(events, found));
             Map<String, String> attributes = new HashMap<>();
             if (!order.getExecId().isEmpty()) {
                 attributes.put("execID", order.getExecId());
             }
             // Without the arguments, which may hold passwords: viewers see events too.
-            events.container("exec_start: " + order.getCommand(0), id, Map.copyOf(attributes));
-            var end = new ExecStreams(command, manager, order, nanoClock).run();
-            attributes.put("exitCode", Integer.toString(end.getExitCode()));
-            events.container("exec_die", id, attributes);
-            return end;
+            told.ifPresent(one -> one.tell("exec_create: " + order.getCommand(0), attributes));
+            try (var command = runtime.begin(id, command(order, task), order.getInput())) {
+                manager.send(ExecOutput.newBuilder()
+                        .setStarted(ExecStarted.newBuilder()
+                                .setTaskId(order.getTask())
+                                .setPid(command.pid()))
+                        .build());
+                told.ifPresent(one -> one.tell("exec_start: " + order.getCommand(0), attributes));
+                var end = new ExecStreams(command, manager, order, nanoClock).run();
+                attributes.put("exitCode", Integer.toString(end.getExitCode()));
+                told.ifPresent(one -> one.tell("exec_die", attributes));
+                return end;
+            }
         } catch (RuntimeFailure e) {
             return failure(code(e), String.valueOf(e.getMessage()));
         } finally {
@@ -153,11 +169,15 @@ final class ExecServer {
         }
     }
 
-    private static ExecCommand command(ExecOrder order) {
+    private static ExecCommand command(ExecOrder order, Optional<AssignedTask> task) {
         return new ExecCommand(
                 order.getCommandList(),
                 order.getEnvList(),
                 Optional.of(order.getUser()).filter(user -> !user.isEmpty()),
+                task.flatMap(AssignedTask::revision)
+                        .map(known -> known.getTask().getContainer())
+                        .orElse(ContainerSpec.getDefaultInstance())
+                        .getGroupsList(),
                 Optional.of(order.getDirectory()).filter(directory -> !directory.isEmpty()),
                 order.getTerminal() ? Optional.of(ExecStreams.screen(order.getSize())) : Optional.empty());
     }
@@ -168,7 +188,8 @@ final class ExecServer {
         }
         // Each OCI runtime words this error differently.
         var reason = LetterCase.lower(String.valueOf(failure.getMessage()));
-        return reason.contains("not found") || reason.contains("no such file") ? NO_SUCH_COMMAND : CANNOT_RUN;
+        boolean missing = reason.contains("not found") || reason.contains("no such file");
+        return missing && !reason.contains("chdir") ? NO_SUCH_COMMAND : CANNOT_RUN;
     }
 
     private static ExecEnd failure(int code, String why) {

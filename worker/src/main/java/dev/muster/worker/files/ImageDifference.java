@@ -61,7 +61,7 @@ public final class ImageDifference {
             for (var each : names) {
                 var name = FileNames.text(each.getFileName());
                 var path = inside.resolve(each.getFileName());
-                if (mounted.contains(path)) {
+                if (mounted.contains(path) || path.equals(Path.of(ContainerDisk.MARK))) {
                     hidden = true;
                 } else {
                     hidden |= add(directory, name, path);

@@ -10,6 +10,9 @@ import java.util.List;
  * @param image the layers below, the uppermost first
  */
 public record ContainerDisk(Path written, List<Path> image) {
+    /** An empty file that every container has. */
+    public static final String MARK = "/.dockerenv";
+
     public ContainerDisk {
         image = List.copyOf(image);
     }

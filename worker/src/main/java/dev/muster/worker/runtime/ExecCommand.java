@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param args not empty; no shell is added
  * @param environment added to the container's, "KEY=value"
  * @param user as in a spec; empty: the container's
+ * @param groups more groups for that user
  * @param directory empty: the container's
  * @param terminal the terminal that it gets; empty: none
  */
@@ -17,6 +18,7 @@ public record ExecCommand(
         List<String> args,
         List<String> environment,
         Optional<String> user,
+        List<String> groups,
         Optional<String> directory,
         Optional<Screen> terminal) {
 
@@ -28,10 +30,12 @@ public record ExecCommand(
             throw new IllegalArgumentException("nothing to run");
         }
         args = List.copyOf(args);
+        groups = List.copyOf(groups);
         environment = List.copyOf(environment);
     }
 
     public static ExecCommand of(String... args) {
-        return new ExecCommand(List.of(args), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+        return new ExecCommand(
+                List.of(args), List.of(), Optional.empty(), List.of(), Optional.empty(), Optional.empty());
     }
 }

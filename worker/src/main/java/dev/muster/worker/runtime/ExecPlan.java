@@ -33,7 +33,7 @@ public record ExecPlan(
 
     /** The command without its limits. */
     public ExecCommand command() {
-        return new ExecCommand(args, environment, user, Optional.empty(), Optional.empty());
+        return new ExecCommand(args, environment, user, List.of(), Optional.empty(), Optional.empty());
     }
 
     /** A plan with the container's own environment and user. */

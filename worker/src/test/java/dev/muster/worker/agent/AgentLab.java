@@ -22,6 +22,7 @@ import dev.muster.api.Peer;
 import dev.muster.api.TaskState;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskLab;
+import dev.muster.worker.task.TaskNames;
 import dev.muster.worker.usage.HostUsage;
 import dev.muster.worker.volume.NodeVolumes;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -103,6 +104,9 @@ final class AgentLab implements AutoCloseable {
                 new HostUsage(Path.of("/proc"), directory),
                 exchange -> exchange.respond(
                         200, "text/plain", (exchange.method() + " " + exchange.path()).getBytes(UTF_8)),
+                id -> agent.roster().tasks().stream()
+                        .filter(task -> TaskNames.containerId(task.id()).equals(id))
+                        .findFirst(),
                 new NodeVolumes(lab.services.volumes(), () -> agent.roster().volumeUsers()),
                 new Random(1));
         agent.start();

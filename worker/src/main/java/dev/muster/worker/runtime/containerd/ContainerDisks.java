@@ -7,6 +7,9 @@ import dev.muster.containerd.types.Mount;
 import dev.muster.worker.runtime.ContainerDisk;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RuntimeFailure;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,6 +33,21 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
                                 .putLabels(GC_ROOT, clock.instant().toString())
                                 .build())
                         .getMountsList());
+    }
+
+    /** Adds the file by which programs notice that they run in a container. Call it before the files are mounted. */
+    static void mark(List<Mount> mounts) {
+        var written = option(mounts.getFirst().getOptionsList(), "upperdir=");
+        try {
+            if (written.isPresent()) {
+                Files.createFile(Path.of(written.get() + ContainerDisk.MARK));
+            }
+        } catch (FileAlreadyExistsException _) {
+            // From an earlier run.
+        } catch (IOException e) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.INTERNAL, "cannot write " + ContainerDisk.MARK + ": " + e.getMessage(), e);
+        }
     }
 
     /** The container's existing file system, or a new one. */

@@ -150,6 +150,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         List<Mount> mounts =
                 plan.standalone().isPresent() ? disks.keep(id, plan.image()) : disks.make(id, plan.image());
         try (RootFiles files = RootFiles.ofImage(roots, mounts)) {
+            ContainerDisks.mark(mounts);
             ContainerUser user = users.resolve(
                     plan.image().chainId(),
                     files,
@@ -291,7 +292,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private byte[] process(String containerId, ExecCommand command) {
         byte[] spec = records.find(containerId).getSpec().getValue().toByteArray();
         host.appArmorProfile().ifPresent(each -> AppArmor.keepLoaded());
-        Optional<ContainerUser> user = command.user().map(each -> ImageUsers.resolveInside(pid(containerId), each));
+        Optional<ContainerUser> user =
+                command.user().map(each -> ImageUsers.resolveInside(pid(containerId), each, command.groups()));
         return OciSpec.writeExec(spec, command, user);
     }
 

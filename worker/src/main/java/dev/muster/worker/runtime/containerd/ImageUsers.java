@@ -32,9 +32,9 @@ final class ImageUsers {
     }
 
     /** Resolves the user of a command in a running container, which may have changed its own files. */
-    static ContainerUser resolveInside(int pid, String user) {
+    static ContainerUser resolveInside(int pid, String user, List<String> groups) {
         try (RootFiles files = RootFiles.ofContainer(pid)) {
-            return read(files).resolve(user, List.of());
+            return read(files).resolve(user, groups);
         }
     }
 

@@ -32,6 +32,7 @@ interface CommandContract {
                 List.of("sh", "-c", script),
                 List.of("GREETING=hi"),
                 Optional.of("1000:1000"),
+                List.of(),
                 Optional.of("/tmp"),
                 terminal);
     }
