@@ -18,6 +18,7 @@ import dev.muster.manager.control.ImageResolver;
 import dev.muster.manager.http.ClusterRoutes;
 import dev.muster.manager.http.EventFeed;
 import dev.muster.manager.http.EventRoutes;
+import dev.muster.manager.http.NodeNetworks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -29,7 +30,6 @@ import dev.muster.pki.JoinToken;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
@@ -46,7 +46,7 @@ final class MemoryCluster {
 
     MemoryCluster() {
         var router = new Router(HttpAccess.ofRoot());
-        new ClusterRoutes(() -> control, List::of, () -> NOW).addTo(router);
+        new ClusterRoutes(() -> control, NodeNetworks.NONE, () -> NOW).addTo(router);
         new EventRoutes(new EventFeed(Optional::empty, () -> NOW), () -> AFTER_ALL).addTo(router);
         api = new DockerFrame(router, "1");
     }

@@ -10,6 +10,7 @@ import dev.muster.net.dns.HostResolvers;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.tunnel.Tunnels;
 import java.net.InetSocketAddress;
@@ -253,6 +254,21 @@ public final class Overlay implements AutoCloseable {
     /** Moves a sandbox from its current networks to the networks of this spec. Its ports stay. */
     public void relink(SandboxSpec spec) {
         change(() -> sandboxes.relink(spec));
+    }
+
+    /** The host's address on the egress bridge. */
+    public InterfaceAddress egressGateway() {
+        return host.egressAddress(host.gateway());
+    }
+
+    /** A sandbox's address on the egress bridge; empty if it has none. */
+    public Optional<InterfaceAddress> egressAddress(String id) {
+        lock.lock();
+        try {
+            return sandboxes.egress(id).map(host::egressAddress);
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void change(Runnable change) {

@@ -157,6 +157,10 @@ final class Sandboxes {
         return true;
     }
 
+    Optional<Ipv4> egress(String id) {
+        return Optional.ofNullable(sandboxes.get(id)).flatMap(SandboxRecord::egress);
+    }
+
     Set<Ipv4> egressAddresses() {
         return sandboxes.values().stream()
                 .flatMap(record -> record.egress().stream())

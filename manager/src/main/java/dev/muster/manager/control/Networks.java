@@ -203,14 +203,15 @@ public final class Networks {
                         && state.services().values().stream().anyMatch(Networks::publishes));
     }
 
+    public static String notRemovable(Network predefined) {
+        return predefined.getSpec().getAnnotations().getName() + " is a pre-defined network and cannot be removed";
+    }
+
     public RemoveNetworkResponse remove(RemoveNetworkRequest request) {
         transactions.commit("RemoveNetwork", (state, changes) -> {
             var network = Lookup.network(state, request.getId());
             if (PredefinedNetwork.is(network)) {
-                throw new ControlFailure(
-                        RpcCode.PERMISSION_DENIED,
-                        network.getSpec().getAnnotations().getName()
-                                + " is a pre-defined network and cannot be removed");
+                throw new ControlFailure(RpcCode.PERMISSION_DENIED, notRemovable(network));
             }
             requireUnused(state, network, Set.of());
             changes.update(network.toBuilder().setPendingDelete(true).build());

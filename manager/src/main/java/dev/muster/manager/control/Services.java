@@ -111,10 +111,14 @@ public final class Services {
     /** Puts the service, and its revision if there is a new one, into the change set. */
     static Service put(ClusterState state, ChangeSetBuilder changes, SpecChange change) {
         var recorded = ServiceHistory.recorded(state, changes, change);
+        boolean repeated = state.service(change.service().getId())
+                .filter(stored -> stored.getSpec().equals(change.service().getSpec()))
+                .isPresent();
         // The version of the whole state, not of the service: a client may have read an earlier service of the same
         // name.
         var service = recorded.service().toBuilder()
                 .setSpecChangedAfter(state.version())
+                .setSpecRepeatedAfter(repeated ? state.version() : 0)
                 .build();
         DependencyCheck.rely(
                 state, service.getSpec(), state.service(service.getId()).map(Service::getSpec), changes);

@@ -1,10 +1,8 @@
 package dev.muster.manager.http;
 
-import dev.muster.api.Network;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -13,16 +11,15 @@ import java.util.function.Supplier;
  */
 public final class ClusterRoutes {
     private final Supplier<Control> control;
-    private final Supplier<List<Network>> networksHere;
+    private final NodeNetworks networksHere;
     private final InstantSource clock;
 
     /**
-     * Creates the routes. The suppliers are called for each request.
+     * Creates the routes. The supplier is called for each request.
      *
      * @param control throws the error for the caller while this node is not a manager
-     * @param networksHere the networks that this node's tasks are attached to, shown while it is not a manager
      */
-    public ClusterRoutes(Supplier<Control> control, Supplier<List<Network>> networksHere, InstantSource clock) {
+    public ClusterRoutes(Supplier<Control> control, NodeNetworks networksHere, InstantSource clock) {
         this.control = control;
         this.networksHere = networksHere;
         this.clock = clock;

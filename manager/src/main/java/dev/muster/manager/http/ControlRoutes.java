@@ -5,11 +5,15 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.GetNetworkResponse;
+import dev.muster.api.ListNetworksResponse;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
 import dev.muster.manager.control.Control;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -34,9 +38,12 @@ public final class ControlRoutes {
     public static void add(
             Router router,
             Supplier<Control> control,
+            NodeNetworks networksHere,
             Function<ExecOrder, Optional<Conversation<ExecInput, ExecOutput>>> execHere) {
         var routes = new RpcRoutes(router);
-        new ControlRoutes(routes, control).addAll();
+        var all = new ControlRoutes(routes, control);
+        all.addAll();
+        all.addNetworkReads(networksHere);
         routes.conversation(
                 ControlCalls.exec(),
                 (_, first) -> execHere.apply(first.getOrder())
@@ -69,8 +76,6 @@ public final class ControlRoutes {
         on(ControlCalls.updateConfig(), (control, q) -> control.configs().update(q));
         on(ControlCalls.removeConfig(), (control, q) -> control.configs().remove(q));
         on(ControlCalls.createNetwork(), (control, q) -> control.networks().create(q));
-        on(ControlCalls.getNetwork(), (control, q) -> control.networks().get(q));
-        on(ControlCalls.listNetworks(), (control, q) -> control.networks().list(q));
         on(ControlCalls.removeNetwork(), (control, q) -> control.networks().remove(q));
         on(ControlCalls.listVolumes(), (control, q) -> control.volumes().list(q));
         on(ControlCalls.removeVolume(), (control, q) -> control.volumes().remove(q));
@@ -94,6 +99,30 @@ public final class ControlRoutes {
         routes.serverStreaming(
                 ControlCalls.serviceLogs(),
                 (request, responses) -> control.get().logs().read(request, responses));
+    }
+
+    /** A node that is not a manager shows the networks of its own containers. */
+    private void addNetworkReads(NodeNetworks here) {
+        routes.unary(
+                ControlCalls.listNetworks(),
+                q -> DockerRoutes.manager(control)
+                        .map(manager -> manager.networks().list(q))
+                        .orElseGet(() -> ListNetworksResponse.newBuilder()
+                                .addAllNetworks(here.list(q.getFiltersList()))
+                                .build()));
+        routes.unary(
+                ControlCalls.getNetwork(),
+                q -> DockerRoutes.manager(control)
+                        .map(manager -> manager.networks().get(q))
+                        .or(() -> here.find(q.getId())
+                                .map(found -> GetNetworkResponse.newBuilder()
+                                        .setNetwork(found)
+                                        .build()))
+                        .orElseThrow(
+                                () -> new RpcFailure(
+                                        RpcCode.NOT_FOUND,
+                                        "network " + q.getId()
+                                                + " not found: this node is not a manager, and knows only the networks of its containers")));
     }
 
     private <Q extends Message, R extends Message> void on(Call<Q, R> call, BiFunction<Control, Q, R> method) {

@@ -32,7 +32,7 @@ final class DockerFilters {
                     }
                 });
             } else if (values.isArray()) {
-                values.forEach(v -> filter.addValues(v.asText()));
+                values.forEach(v -> filter.addValues(v.asText("")));
             } else {
                 throw new HttpFailure(400, "invalid filter: '" + entry.getKey() + "' has neither an object nor a list");
             }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,6 +28,9 @@ final class DockerRoutes {
     /** Errors that Docker's daemon detects before it calls the cluster, and reports in its own words. */
     private static final Set<RpcCode> OWN_WORDS =
             Set.of(RpcCode.NOT_FOUND, RpcCode.PERMISSION_DENIED, RpcCode.UNAVAILABLE);
+
+    /** Marks the refusal of something that Docker can do, so no client matches on it. */
+    private static final String NOT_YET = "not supported yet";
 
     private final Router router;
     private final Supplier<Control> control;
@@ -57,7 +61,7 @@ final class DockerRoutes {
             Function<DockerRequest, JsonNode> elsewhere) {
         router.add("GET", pattern, exchange -> {
             var request = new DockerRequest(exchange);
-            Optional<Control> manager = manager();
+            Optional<Control> manager = manager(control);
             JsonNode body;
             try {
                 body = manager.map(asked -> read.apply(asked, request)).orElseGet(() -> elsewhere.apply(request));
@@ -79,7 +83,8 @@ final class DockerRoutes {
         });
     }
 
-    private Optional<Control> manager() {
+    /** Empty while this node is not a manager. */
+    static Optional<Control> manager(Supplier<Control> control) {
         try {
             return Optional.of(control.get());
         } catch (ControlFailure _) {
@@ -103,9 +108,38 @@ final class DockerRoutes {
         router.add("POST", pattern, exchange -> respond(exchange, status, changed(exchange, change)));
     }
 
+    /** Adds a route that makes a change, with a local response for when this node is not a manager. */
+    void post(
+            String pattern,
+            BiFunction<Control, DockerRequest, JsonNode> change,
+            Function<DockerRequest, JsonNode> elsewhere) {
+        router.add(
+                "POST",
+                pattern,
+                exchange -> respond(
+                        exchange,
+                        200,
+                        manager(control).isPresent()
+                                ? changed(exchange, change)
+                                : elsewhere.apply(new DockerRequest(exchange))));
+    }
+
     /** Adds a route that makes a change and responds without a body. */
     void silent(String method, String pattern, int status, BiConsumer<Control, DockerRequest> change) {
+        silent(method, pattern, status, change, _ -> {});
+    }
+
+    /** @param elsewhere may throw a better error than that this node is not a manager */
+    void silent(
+            String method,
+            String pattern,
+            int status,
+            BiConsumer<Control, DockerRequest> change,
+            Consumer<DockerRequest> elsewhere) {
         router.add(method, pattern, exchange -> {
+            if (manager(control).isEmpty()) {
+                elsewhere.accept(new DockerRequest(exchange));
+            }
             changed(exchange, (asked, request) -> {
                 change.accept(asked, request);
                 return status;
@@ -145,7 +179,7 @@ final class DockerRoutes {
 
     /** Formats the error as Docker's daemon passes on swarm's errors: clients match on these words. */
     private static String text(ControlFailure failure) {
-        if (OWN_WORDS.contains(failure.code())) {
+        if (OWN_WORDS.contains(failure.code()) || failure.text().contains(NOT_YET)) {
             return failure.text();
         }
         String code = Arrays.stream(failure.code().wireName().split("_", -1))

@@ -22,15 +22,13 @@ import dev.muster.rpc.RpcCode;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** Overlay networks. */
 final class NetworkRoutes {
-    private final Supplier<List<Network>> here;
+    private final NodeNetworks here;
     private final InstantSource clock;
 
-    /** @param here the networks to show while this node is not a manager */
-    NetworkRoutes(Supplier<List<Network>> here, InstantSource clock) {
+    NetworkRoutes(NodeNetworks here, InstantSource clock) {
         this.here = here;
         this.clock = clock;
     }
@@ -44,25 +42,50 @@ final class NetworkRoutes {
                                         .addAllFilters(request.filters())
                                         .build())
                                 .getNetworksList(),
-                        ObjectJson::network),
-                request -> Json.array(Networks.select(here.get(), request.filters(), _ -> false), ObjectJson::network));
-        routes.get("/networks/{id}", NetworkRoutes::inspect, this::inspectHere);
+                        here::json),
+                request -> Json.array(here.list(request.filters()), here::json));
+        routes.get(
+                "/networks/{id}",
+                this::inspect,
+                request -> inFull(findHere(request), request).node());
         routes.withoutManager(403).post("/networks/create", 201, NetworkRoutes::create);
-        routes.silent("DELETE", "/networks/{id}", 204, (control, request) -> remove(control, request.id()));
-        routes.post(
-                "/networks/prune",
-                200,
-                (control, request) -> prune(control, Pruning.of(request.filters(), clock.instant())));
+        routes.silent(
+                "DELETE", "/networks/{id}", 204, (control, request) -> remove(control, request.id()), this::checkHere);
+        routes.post("/networks/prune", (control, request) -> prune(control, pruning(request)), this::pruneHere);
     }
 
-    private JsonNode inspectHere(DockerRequest request) {
-        return here.get().stream()
-                .filter(network -> network.getId().equals(request.id())
-                        || network.getSpec().getAnnotations().getName().equals(request.id()))
-                .findFirst()
-                .or(() -> PredefinedNetwork.of(request.id()).map(PredefinedNetwork::network))
-                .map(network -> ObjectJson.network(network).node())
-                .orElseThrow(() -> new HttpFailure(404, "network " + request.id() + " not found"));
+    private Network findHere(DockerRequest request) {
+        return here.find(request.id()).orElseThrow(() -> notFound(request));
+    }
+
+    private static HttpFailure notFound(DockerRequest request) {
+        return new HttpFailure(404, "network " + request.id() + " not found");
+    }
+
+    private Json inFull(Network network, DockerRequest request) {
+        var scope = request.query("scope");
+        if (!scope.isEmpty() && !scope.equals(PredefinedNetwork.is(network) ? "local" : "swarm")) {
+            throw notFound(request);
+        }
+        return here.json(network).put("Containers", here.containers().apply(network.getId()));
+    }
+
+    /** Only a manager can remove a network, but clean-up scripts expect 404 for one that is not there. */
+    private void checkHere(DockerRequest request) {
+        var network = findHere(request);
+        if (PredefinedNetwork.is(network)) {
+            throw new HttpFailure(403, Networks.notRemovable(network));
+        }
+    }
+
+    /** A node has no networks of its own to prune. {@code system prune} would stop at an error. */
+    private JsonNode pruneHere(DockerRequest request) {
+        var _ = pruning(request);
+        return Json.object().orNull("NetworksDeleted", List.of()).node();
+    }
+
+    private Pruning pruning(DockerRequest request) {
+        return Pruning.of(request.filters(), clock.instant());
     }
 
     private static Json status(List<SubnetUse> subnets) {
@@ -75,14 +98,14 @@ final class NetworkRoutes {
         return Json.object().put("IPAM", Json.object().put("Subnets", json));
     }
 
-    private static JsonNode inspect(Control control, DockerRequest request) {
+    private JsonNode inspect(Control control, DockerRequest request) {
         var found = control.networks()
                 .get(GetNetworkRequest.newBuilder().setId(request.id()).build());
         var network = found.getNetwork();
         var use = new NetworkUse(
                 network,
                 control.nodes().list(ListNodesRequest.getDefaultInstance()).getNodesList());
-        Json json = use.addPeers(ObjectJson.network(network));
+        Json json = use.addPeers(inFull(network, request));
         if (found.getSubnetsCount() > 0) {
             json.put("Status", status(found.getSubnetsList()));
         }

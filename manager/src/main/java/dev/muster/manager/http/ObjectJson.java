@@ -37,7 +37,10 @@ public final class ObjectJson {
     static Json service(Service service, Optional<ServiceCounts> counts) {
         Json json =
                 identity(service.getId(), service.getMeta()).put("Spec", ServiceForms.SERVICE.write(service.getSpec()));
-        if (service.hasPreviousSpec()) {
+        if (service.getSpecRepeatedAfter() != 0 && service.getSpecRepeatedAfter() == service.getSpecChangedAfter()) {
+            // Clients compare the two specs to see whether their update has changed anything.
+            json.put("PreviousSpec", ServiceForms.SERVICE.write(service.getSpec()));
+        } else if (service.hasPreviousSpec()) {
             json.put("PreviousSpec", ServiceForms.SERVICE.write(service.getPreviousSpec()));
         }
         json.put("Endpoint", endpoint(service.getEndpoint()));
@@ -190,7 +193,7 @@ public final class ObjectJson {
                 .put(
                         "Engine",
                         Json.object()
-                                .some("EngineVersion", description.getEngineVersion())
+                                .some("EngineVersion", DockerVersion.of(description.getEngineVersion()))
                                 .some("Labels", description.getEngineLabelsMap())
                                 .some(
                                         "Plugins",

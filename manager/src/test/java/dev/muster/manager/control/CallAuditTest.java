@@ -21,6 +21,7 @@ import dev.muster.manager.access.CallAudit;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.http.ClusterRoutes;
 import dev.muster.manager.http.ControlRoutes;
+import dev.muster.manager.http.NodeNetworks;
 import dev.muster.rpc.Call;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,8 +41,8 @@ class CallAuditTest {
 
     @BeforeEach
     void addRoutesAndServices() {
-        ControlRoutes.add(router, () -> fixture.control, _ -> Optional.empty());
-        new ClusterRoutes(() -> fixture.control, List::of, () -> fixture.now).addTo(router);
+        ControlRoutes.add(router, () -> fixture.control, NodeNetworks.NONE, _ -> Optional.empty());
+        new ClusterRoutes(() -> fixture.control, NodeNetworks.NONE, () -> fixture.now).addTo(router);
         router.add("POST", NodeCalls.backup().path(), exchange -> exchange.respond(200))
                 .add("POST", "/volumes/create", exchange -> exchange.respond(201, "", exchange.bodyBytes(100)))
                 .add("POST", "/images/{name...}/tag", exchange -> exchange.respond(201))

@@ -18,6 +18,7 @@ import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.http.ClusterRoutes;
 import dev.muster.manager.http.DockerRequest;
+import dev.muster.manager.http.NodeNetworks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.FeatureLevels;
 import java.io.IOException;
@@ -39,7 +40,7 @@ class ResponderTest {
 
     @BeforeEach
     void createService() {
-        new ClusterRoutes(() -> fixture.control, List::of, () -> fixture.now).addTo(router);
+        new ClusterRoutes(() -> fixture.control, NodeNetworks.NONE, () -> fixture.now).addTo(router);
         var spec = ControlFixture.spec("db", "postgres");
         spec.getTaskBuilder().getContainerBuilder().addEnv("WORD=hunter2");
         fixture.control

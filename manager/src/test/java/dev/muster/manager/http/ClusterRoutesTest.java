@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.Ipam;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
@@ -14,6 +15,7 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.control.ImageResolver;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.trust.OutsideAuthority;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,14 +84,20 @@ class ClusterRoutesTest {
                             }
                             throw ControlFailure.unavailable("no manager");
                         },
-                        () -> networksHere,
+                        new NodeNetworks(
+                                () -> networksHere,
+                                Ipam::getDefaultInstance,
+                                id -> Json.object().put("in", id).node()),
                         () -> NOW)
                 .addTo(router);
         new EventRoutes(events, () -> NOW).addTo(router);
         var node = Node.newBuilder().setId("n1").setRole(NodeRole.ROLE_WORKER);
         node.getDescriptionBuilder().setHostname("w1");
         assertThat(log.propose(new ChangeSetBuilder(NOW, "test")
-                                .create(Cluster.newBuilder().setId("c1").build())
+                                .create(Cluster.newBuilder()
+                                        .setId("c1")
+                                        .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                                        .build())
                                 .create(node.build())
                                 .build())
                         .accepted())
@@ -309,6 +318,53 @@ class ClusterRoutesTest {
         assertThat(ask("GET", "/networks/other", "")).isEqualTo("404 network other not found");
         assertThat(ask("POST", "/networks/create", "{\"Name\":\"more\"}")).isEqualTo("403 no manager");
         assertThat(ask("GET", "/services", "")).isEqualTo("503 no manager");
+        assertThat(ask("GET", "/networks/" + id.substring(0, 12), "")).contains("\"Containers\":{\"in\":\"" + id);
+        assertThat(ask("POST", "/networks/prune", "")).isEqualTo("200 {\"NetworksDeleted\":null}");
+        assertThat(ask("DELETE", "/networks/other", "")).isEqualTo("404 network other not found");
+        assertThat(ask("DELETE", "/networks/mesh", "")).isEqualTo("503 no manager");
+        assertThat(ask("DELETE", "/networks/host", "")).startsWith("403 host is a pre-defined network");
+    }
+
+    @Test
+    void aNetworkIsFoundInItsScopeAndHasThisNodesContainers() {
+        String id = id(ask("POST", "/networks/create", "{\"Name\":\"mesh\"}"));
+
+        assertThat(ask("GET", "/networks/mesh?scope=swarm", "")).contains("\"Containers\":{\"in\":\"" + id);
+        assertThat(ask("GET", "/networks/mesh?scope=local", "")).isEqualTo("404 network mesh not found");
+        assertThat(ask("GET", "/networks/bridge?scope=local", "")).startsWith("200 ");
+        assertThat(ask("POST", "/networks/create", "{\"Name\":\"x\",\"Driver\":\"bridge\"}"))
+                .startsWith("501 network driver");
+    }
+
+    @Test
+    void afterAnUpdateThatChangesNothingThePreviousSpecIsTheSameButARollbackGoesFurther() {
+        String three = WEB.replace(":2", ":3");
+        String id = id(ask("POST", "/services/create", WEB));
+        Supplier<String> update = () -> "/services/web/update?version="
+                + log.states().current().service(id).orElseThrow().getMeta().getVersion();
+
+        ask("POST", update.get(), three);
+        assertThat(ask("GET", "/services/web", "")).containsPattern("\"PreviousSpec.*\"Replicas\":2");
+        ask("POST", update.get(), three);
+        assertThat(ask("GET", "/services/web", "")).containsPattern("\"PreviousSpec.*\"Replicas\":3");
+        ask("POST", update.get() + "&rollback=previous", three);
+        assertThat(ask("GET", "/services/web", "")).containsPattern("\"Replicas\":2.*\"PreviousSpec.*\"Replicas\":3");
+    }
+
+    @Test
+    void aServiceReservesAGenericResourceByItsName() {
+        String card = "{\"NamedResourceSpec\":{\"Kind\":\"card\",\"Value\":\"c1\"}}";
+        String spec = WEB.replace("}},", "},\"Resources\":{\"Reservations\":{\"GenericResources\":[CARDS]}}},");
+
+        assertThat(ask("POST", "/services/create", spec.replace("CARDS", card + "," + card)))
+                .startsWith("400 ");
+        assertThat(ask("POST", "/services/create", spec.replace("CARDS", card))).startsWith("201 ");
+    }
+
+    @Test
+    void nullInAFilterIsAnEmptyText() {
+        assertThat(ask("GET", "/nodes?filters=" + URLEncoder.encode("{\"name\":[null]}", UTF_8), ""))
+                .contains("w1");
     }
 
     @Test

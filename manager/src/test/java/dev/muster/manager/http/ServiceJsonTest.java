@@ -16,8 +16,20 @@ class ServiceJsonTest {
     @Test
     void objectsThatClientsIndexAreThereWhenTheyAreEmpty() {
         assertThat(json(Service.newBuilder()))
-                .contains("\"Resources\":{}", "\"Placement\":{}", "\"Isolation\":\"default\"")
-                .contains("\"Privileges\":{\"CredentialSpec\":null,\"SELinuxContext\":null}");
+                .contains("\"Resources\":{}", "\"Placement\":{}", "\"Isolation\":\"default\"");
+    }
+
+    @Test
+    void privilegesAreShownOnlyAsFarAsTheyWereSent() {
+        var service = Service.newBuilder();
+        assertThat(json(service)).doesNotContain("Privileges");
+        service.getSpecBuilder()
+                .getTaskBuilder()
+                .getContainerBuilder()
+                .getPrivilegesBuilder()
+                .setNoNewPrivileges(true);
+        assertThat(json(service))
+                .contains("\"Privileges\":{\"CredentialSpec\":null,\"SELinuxContext\":null,\"NoNewPrivileges\":true}");
     }
 
     @Test

@@ -219,7 +219,7 @@ public final class Standalone {
             throw e;
         }
         work().holdPlaces();
-        work().events().tell("start");
+        work().events().started();
         watchHealth();
     }
 

@@ -2,11 +2,14 @@ package dev.muster.worker.container;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.NetworkAttachmentConfig;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.NameRules;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The changes that users make to a stand-alone container, whether it runs or not. Any thread. */
@@ -29,33 +32,62 @@ public record StandaloneChanges(Standalone container) {
         }
     }
 
-    public void connect(NetworkAttachmentConfig network) throws InterruptedException {
+    /** The network with which a container was created. Later changes of its networks do not affect this. */
+    public static String networkMode(StandaloneContainer container) {
+        return container.getNetworkMode().isEmpty() && container.getSpec().getNetworksCount() > 0
+                ? container.getSpec().getNetworks(0).getTarget()
+                : container.getNetworkMode();
+    }
+
+    /**
+     * Adds a network. If the container is in it and does not run, replaces its settings there.
+     *
+     * @param names the network's id and name, if a manager has told them
+     */
+    public void connect(NetworkAttachmentConfig network, Set<String> names) throws InterruptedException {
         try (var _ = container.turn()) {
-            var next = container.now().toBuilder();
-            if (position(network.getTarget()).isPresent()) {
+            var next = container.now().toBuilder().setNetworkMode(networkMode(container.now()));
+            var spec = next.getSpecBuilder();
+            var present = position(network.getTarget(), names);
+            if (present.isEmpty()) {
+                spec.addNetworks(network);
+            } else if (runs()) {
                 throw new ContainerFailure(
                         ContainerFailure.Kind.FORBIDDEN,
-                        "endpoint with name " + next.getSpec().getName() + " already exists in network "
-                                + network.getTarget());
+                        "endpoint with name " + spec.getName() + " already exists in network " + network.getTarget());
+            } else {
+                int position = present.getAsInt();
+                spec.setNetworks(
+                        position,
+                        network.toBuilder().setTarget(spec.getNetworks(position).getTarget()));
             }
             NameRules.problems(ContainerSpec.getDefaultInstance(), List.of(network)).stream()
                     .findFirst()
                     .ifPresent(problem -> {
                         throw ContainerFailure.invalid(problem);
                     });
-            StandaloneRules.check(next.getSpecBuilder().addNetworks(network).build());
+            StandaloneRules.check(spec.build());
             try {
                 apply(runs() ? next.addPlaces(container.work().join(network)) : next);
             } finally {
                 container.work().holdPlaces();
             }
+            if (runs()) {
+                container
+                        .work()
+                        .events()
+                        .network("connect", container.now().getPlacesList().getLast());
+            }
         }
     }
 
-    public void disconnect(String network) throws InterruptedException {
+    /** Removes a network. Its names are as for {@link #connect}. */
+    public void disconnect(String network, Set<String> names) throws InterruptedException {
         try (var _ = container.turn()) {
-            var next = container.now().toBuilder();
-            int position = position(network)
+            var before = container.now();
+            var events = container.work().events();
+            var next = before.toBuilder().setNetworkMode(networkMode(before));
+            int position = position(network, names)
                     .orElseThrow(() -> ContainerFailure.conflict(
                             "container " + next.getSpec().getName() + " is not connected to network " + network));
             if (runs() && !StandaloneRules.hasOwnNetwork(next.getSpec())) {
@@ -64,6 +96,9 @@ public record StandaloneChanges(Standalone container) {
             next.getSpecBuilder().removeNetworks(position);
             apply(runs() ? next.removePlaces(position) : next);
             container.work().holdPlaces();
+            if (runs()) {
+                events.network("disconnect", before.getPlaces(position));
+            }
         }
     }
 
@@ -81,20 +116,21 @@ public record StandaloneChanges(Standalone container) {
         return container.now().getPhase() == StandaloneContainer.Phase.RUNNING;
     }
 
-    /** The index of a network, given by name or id, among the container's networks. */
-    private OptionalInt position(String reference) {
+    /** The index of a network among the container's networks. Either may be given by name or by id. */
+    private OptionalInt position(String reference, Set<String> told) {
         var assigned = container.work().assigned();
+        var names = new HashSet<>(told);
+        names.add(PredefinedNetwork.of(reference).map(PredefinedNetwork::id).orElse(reference));
+        for (var known : assigned.networks().values()) {
+            var both = List.of(
+                    known.getNetwork().getId(),
+                    known.getNetwork().getSpec().getAnnotations().getName());
+            if (both.contains(reference)) {
+                names.addAll(both);
+            }
+        }
         return IntStream.range(0, assigned.task().getNetworksCount())
-                .filter(i -> {
-                    var id = assigned.task().getNetworks(i).getNetworkId();
-                    return id.equals(reference)
-                            || assigned.network(id)
-                                    .filter(known -> known.getSpec()
-                                            .getAnnotations()
-                                            .getName()
-                                            .equals(reference))
-                                    .isPresent();
-                })
+                .filter(i -> names.contains(assigned.task().getNetworks(i).getNetworkId()))
                 .findFirst();
     }
 }

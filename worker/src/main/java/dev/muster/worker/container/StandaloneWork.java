@@ -129,18 +129,14 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
         for (var config : now.getSpec().getNetworksList()) {
             next.addPlaces(join(config));
         }
-        var bound = new StandaloneWork(parts, next.build())
+        var ports = new StandaloneWork(parts, next.build())
                 .steps()
                 .prepare(now.getSpec(), image(), Optional.of(output().begin()));
         var size = now.getSpec().getTerminalSize();
         if (now.getContainer().getTty() && size.getRows() > 0) {
             parts.node().runtime().resize(id(), new ExecCommand.Screen(size.getRows(), size.getColumns()));
         }
-        next.getPlacesBuilderList().stream()
-                .filter(place -> place.getNetworkId().equals(PredefinedNetwork.BRIDGE.id()))
-                .forEach(place -> place.setAddress(bound.egressAddress()));
-        return next.setStatus(TaskStatus.newBuilder().addAllHostPorts(bound.ports()))
-                .build();
+        return next.setStatus(TaskStatus.newBuilder().addAllHostPorts(ports)).build();
     }
 
     /** Attaches the container to a network. For an overlay, the managers provide the attachment. */

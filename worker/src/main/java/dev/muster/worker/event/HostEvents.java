@@ -17,6 +17,10 @@ public final class HostEvents {
         listener.accept(new HostEvent("container", action, id, attributes));
     }
 
+    public void network(String action, String id, Map<String, String> attributes) {
+        listener.accept(new HostEvent("network", action, id, attributes));
+    }
+
     public void image(String action, String id, String name) {
         listener.accept(new HostEvent("image", action, id, Map.of("name", name)));
     }

@@ -77,7 +77,7 @@ record Asked(Exchange exchange) {
         for (var entry : object(text).properties()) {
             List<String> values = new ArrayList<>();
             if (entry.getValue().isArray()) {
-                entry.getValue().forEach(value -> values.add(value.asText()));
+                entry.getValue().forEach(value -> values.add(value.asText("")));
             } else {
                 entry.getValue().properties().stream()
                         .filter(value -> value.getValue().asBoolean())

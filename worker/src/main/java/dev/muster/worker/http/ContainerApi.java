@@ -133,7 +133,7 @@ public final class ContainerApi implements Handler {
 
     private static void inspect(Containers containers, Asked asked) throws IOException {
         var container = containers.get(asked.id());
-        var json = new InspectionJson(containers.node(), container, asked.mayReadValues()).json();
+        var json = new InspectionJson(containers.node(), container, asked.mayReadValues(), !asked.speaks(45)).json();
         if (asked.is("size")) {
             SummaryJson.addSize(json, containers, container);
         }

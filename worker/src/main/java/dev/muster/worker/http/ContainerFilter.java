@@ -55,16 +55,20 @@ final class ContainerFilter {
                 .ifPresent(unknown -> {
                     throw new HttpFailure(400, "invalid filter '" + unknown + "'");
                 });
-        filters.getOrDefault("status", List.of()).stream()
-                .filter(status -> !STATES.contains(status))
-                .findFirst()
-                .ifPresent(status -> {
-                    throw new HttpFailure(400, "invalid filter 'status=" + status + "'");
-                });
+        requireWords(filters, "status", STATES);
+        requireWords(filters, "is-task", Set.of("true", "1", "false", "0"));
         this.filters = filters;
         this.containers = containers;
         this.before = madeAt("before", all);
         this.since = madeAt("since", all);
+    }
+
+    private static void requireWords(Map<String, List<String>> filters, String key, Set<String> words) {
+        for (var value : filters.getOrDefault(key, List.of())) {
+            if (!words.contains(value)) {
+                throw new HttpFailure(400, "invalid filter '" + key + "=" + value + "'");
+            }
+        }
     }
 
     private Optional<Instant> madeAt(String key, List<TaskContainer> all) {
@@ -111,11 +115,11 @@ final class ContainerFilter {
             case "publish" -> ports(value, SummaryJson.ports(container).stream(), true);
             case "health" -> value.equals(health(container));
             case "id" -> found(value, container.id());
-            case "is-task" -> !value.equals("false") && !value.equals("0");
+            case "is-task" -> container.standalone().isEmpty() == (value.equals("true") || value.equals("1"));
             case "isolation" -> value.equals("default") || value.isEmpty();
             case "name" -> found(value, container.name()) || found(value, "/" + container.name());
             case "network" ->
-                container.task().getNetworksList().stream()
+                Attachments.of(container).stream()
                         .anyMatch(network -> network.getNetworkId().startsWith(value)
                                 || Attachments.name(container, network).equals(value));
             case "status" -> LetterCase.lower(container.state().name()).equals(value);
@@ -164,7 +168,7 @@ final class ContainerFilter {
     /** As in Docker, a regular expression. */
     private static boolean found(String expression, String text) {
         try {
-            return new KeySelection(List.of(), expression).includes(text);
+            return expression.isEmpty() || new KeySelection(List.of(), expression).includes(text);
         } catch (IllegalArgumentException e) {
             throw new HttpFailure(400, "invalid filter: " + e.getMessage());
         }

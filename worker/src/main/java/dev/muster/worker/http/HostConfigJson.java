@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
-import dev.muster.api.NetworkAttachmentConfig;
+import dev.muster.api.Mount;
+import dev.muster.worker.container.StandaloneChanges;
 import dev.muster.worker.container.TaskContainer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A container's host configuration: limits, privileges and logging. Pure. */
 final class HostConfigJson {
@@ -46,17 +48,29 @@ final class HostConfigJson {
         InspectionJson.list(json, "VolumesFrom", own.getVolumesFromList());
         own.getTmpfsMap()
                 .forEach((target, options) -> json.withObjectProperty("Tmpfs").put(target, options));
+        mounts(container).forEach(mount -> json.withArrayProperty("Mounts").add(MountPoints.asked(mount)));
         json.putArray("ConsoleSize").add(0).add(0);
         rights(json, container.spec());
+        InspectionJson.list(
+                json,
+                "SecurityOpt",
+                container.standalone().isPresent() ? own.getSecurityOptList() : security(container.spec()));
         resources(json, container);
         return json;
     }
 
+    /** The mounts that were given in the long form. The container's spec has them first, with templates expanded. */
+    private static List<Mount> mounts(TaskContainer container) {
+        var given = container.standalone().isPresent()
+                ? container.own().getContainer()
+                : container.service().getContainer();
+        return container.spec().getMountsList().stream()
+                .limit(given.getMountsCount())
+                .toList();
+    }
+
     static String networkMode(TaskContainer container) {
-        return container.own().getNetworksList().stream()
-                .map(NetworkAttachmentConfig::getTarget)
-                .findFirst()
-                .orElse("default");
+        return container.standalone().map(StandaloneChanges::networkMode).orElse("default");
     }
 
     private static void log(ObjectNode json, TaskContainer container) {
@@ -72,7 +86,10 @@ final class HostConfigJson {
         spec.getDns().getNameserversList().forEach(json.putArray("Dns")::add);
         spec.getDns().getOptionsList().forEach(json.putArray("DnsOptions")::add);
         spec.getDns().getSearchList().forEach(json.putArray("DnsSearch")::add);
-        InspectionJson.list(json, "ExtraHosts", spec.getHostsList());
+        InspectionJson.list(
+                json,
+                "ExtraHosts",
+                spec.getHostsList().stream().flatMap(HostConfigJson::extraHosts).toList());
         InspectionJson.list(json, "GroupAdd", spec.getGroupsList());
         json.put("IpcMode", "private")
                 .put("Cgroup", "")
@@ -81,7 +98,6 @@ final class HostConfigJson {
                 .put("PidMode", "")
                 .put("Privileged", spec.getPrivileged())
                 .put("ReadonlyRootfs", spec.getReadOnly());
-        InspectionJson.list(json, "SecurityOpt", security(spec));
         json.put("UTSMode", "").put("UsernsMode", "").put("ShmSize", sharedMemory(spec));
         if (spec.getSysctlsCount() > 0) {
             spec.getSysctlsMap().forEach(json.putObject("Sysctls")::put);
@@ -90,6 +106,12 @@ final class HostConfigJson {
         if (spec.hasInit()) {
             json.put("Init", spec.getInit());
         }
+    }
+
+    /** {@code NAME:ADDRESS} for each name in a line of /etc/hosts. */
+    private static Stream<String> extraHosts(String line) {
+        var words = List.of(line.strip().split("\\s+"));
+        return words.stream().skip(1).map(name -> name + ":" + words.getFirst());
     }
 
     private static long sharedMemory(ContainerSpec spec) {

@@ -7,15 +7,18 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.container.TaskContainer.State;
 import dev.muster.worker.runtime.ImageConfig;
-import dev.muster.worker.runtime.RuntimeFailure;
-import dev.muster.worker.runtime.oci.OciProcess;
 import dev.muster.worker.task.NodeServices;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** All details of a container, as {@code docker inspect} shows them. */
-record InspectionJson(NodeServices node, TaskContainer container, boolean withValues) {
+record InspectionJson(NodeServices node, TaskContainer container, boolean withValues, boolean idsAsAliases) {
     private static final String NEVER = "0001-01-01T00:00:00Z";
     private static final String HIDDEN = "(hidden)";
 
@@ -29,10 +32,12 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
         command.stream().skip(1).forEach(json.putArray("Args")::add);
         json.set("State", state());
         json.put("Image", SummaryJson.imageId(container))
-                .put("ResolvConfPath", "")
-                .put("HostnamePath", "")
-                .put("HostsPath", "")
-                .put("LogPath", "")
+                .put("ResolvConfPath", networkFile("resolv.conf"))
+                .put("HostnamePath", networkFile("hostname"))
+                .put("HostsPath", networkFile("hosts"))
+                .put(
+                        "LogPath",
+                        node.logs().file(container.id()).map(Path::toString).orElse(""))
                 .put("Name", "/" + container.name())
                 .put(
                         "RestartCount",
@@ -52,6 +57,14 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
         json.set("Config", config());
         json.set("NetworkSettings", network());
         return json;
+    }
+
+    /** Empty unless the container runs. */
+    private String networkFile(String name) {
+        return node.directories()
+                .networkFile(container.assigned().id(), name)
+                .map(Path::toString)
+                .orElse("");
     }
 
     private ObjectNode state() {
@@ -117,12 +130,15 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
             json.set("Healthcheck", health(spec.getHealthcheck()));
         }
         json.put("Image", spec.getImage());
-        var volumes = image.map(ImageConfig::volumes).orElse(java.util.Set.of());
+        var volumes = new TreeSet<>(image.map(ImageConfig::volumes).orElse(Set.of()));
+        container.own().getBindsList().stream()
+                .filter(bind -> !bind.contains(":"))
+                .forEach(volumes::add);
         if (volumes.isEmpty()) {
             json.putNull("Volumes");
         } else {
             var targets = json.putObject("Volumes");
-            volumes.stream().sorted().forEach(targets::putObject);
+            volumes.forEach(targets::putObject);
         }
         json.put("WorkingDir", or(spec.getDir(), image.map(ImageConfig::workingDir)));
         list(
@@ -156,15 +172,13 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
         }
     }
 
+    /** The container's own variables, then the image's others. Those that each start adds, such as HOSTNAME, are left out. */
     private List<String> environment(Optional<ImageConfig> image) {
-        var spec = container.spec();
-        List<String> all;
-        try {
-            all = image.map(config -> OciProcess.environment(spec, config, spec.getHostname()))
-                    .orElse(spec.getEnvList());
-        } catch (RuntimeFailure e) {
-            all = spec.getEnvList();
-        }
+        var all = new ArrayList<>(container.spec().getEnvList());
+        var own = all.stream().map(variable -> variable.split("=", 2)[0]).collect(Collectors.toSet());
+        image.map(ImageConfig::env).orElse(List.of()).stream()
+                .filter(variable -> !own.contains(variable.split("=", 2)[0]))
+                .forEach(all::add);
         return withValues
                 ? all
                 : all.stream()
@@ -213,9 +227,12 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
                 ports.putNull(name);
             }
         }
-        var networks = Attachments.json(container);
-        json.put("IPAddress", networks.path("bridge").path("IPAddress").asText(""))
-                .set("Networks", networks);
+        var networks = new Attachments(node).json(container, idsAsAliases);
+        var bridge = networks.path("bridge");
+        for (var name : List.of("Gateway", "IPAddress", "MacAddress")) {
+            json.put(name, bridge.path(name).asText(""));
+        }
+        json.put("IPPrefixLen", bridge.path("IPPrefixLen").asInt()).set("Networks", networks);
         return json;
     }
 }

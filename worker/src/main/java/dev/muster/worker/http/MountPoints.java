@@ -1,6 +1,8 @@
 package dev.muster.worker.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.worker.container.TaskContainer;
@@ -42,6 +44,55 @@ final class MountPoints {
                 mount.getTarget(),
                 !mount.getReadOnly(),
                 mount.getType() == Mount.Type.BIND && propagation.isEmpty() ? "rprivate" : propagation);
+    }
+
+    /** A mount in the form in which a client asks for it. */
+    static ObjectNode asked(Mount mount) {
+        var json = Asked.JSON
+                .createObjectNode()
+                .put("Type", LetterCase.lower(mount.getType().name()));
+        some(json, "Source", mount.getSource());
+        json.put("Target", mount.getTarget());
+        some(json, "ReadOnly", mount.getReadOnly());
+        if (mount.hasBind()) {
+            var bind = json.putObject("BindOptions");
+            some(bind, "Propagation", mount.getBind().getPropagation());
+            some(bind, "NonRecursive", mount.getBind().getNonRecursive());
+            some(bind, "CreateMountpoint", mount.getBind().getCreateMountpoint());
+            some(bind, "ReadOnlyNonRecursive", mount.getBind().getReadOnlyNonRecursive());
+            some(bind, "ReadOnlyForceRecursive", mount.getBind().getReadOnlyForceRecursive());
+        }
+        if (mount.hasVolume()) {
+            var volume = json.putObject("VolumeOptions");
+            some(volume, "NoCopy", mount.getVolume().getNoCopy());
+            some(volume, "Labels", mount.getVolume().getLabelsMap());
+            some(volume, "Subpath", mount.getVolume().getSubpath());
+            if (mount.getVolume().hasDriver()) {
+                var driver = volume.putObject("DriverConfig");
+                some(driver, "Name", mount.getVolume().getDriver().getName());
+                some(driver, "Options", mount.getVolume().getDriver().getOptionsMap());
+            }
+        }
+        if (mount.hasTmpfs()) {
+            var tmpfs = json.putObject("TmpfsOptions");
+            some(tmpfs, "SizeBytes", mount.getTmpfs().getSizeBytes());
+            some(tmpfs, "Mode", mount.getTmpfs().getMode());
+            some(
+                    tmpfs,
+                    "Options",
+                    mount.getTmpfs().getOptionsList().stream()
+                            .map(option -> option.split("=", 2))
+                            .toList());
+        }
+        return json;
+    }
+
+    /** Leaves out what is empty, zero or false. */
+    private static void some(ObjectNode json, String name, Object value) {
+        JsonNode node = Asked.JSON.valueToTree(value);
+        if (node.isTextual() ? !node.asText().isEmpty() : !node.isEmpty() || node.asBoolean()) {
+            json.set(name, node);
+        }
     }
 
     static ArrayNode json(List<MountPoint> mounts) {

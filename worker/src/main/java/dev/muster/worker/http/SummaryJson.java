@@ -39,7 +39,7 @@ record SummaryJson(NodeServices node) {
         json.put("State", word(container.state()))
                 .put("Status", status(container, node.clock().instant()));
         json.putObject("HostConfig").put("NetworkMode", HostConfigJson.networkMode(container));
-        json.putObject("NetworkSettings").set("Networks", Attachments.json(container));
+        json.putObject("NetworkSettings").set("Networks", new Attachments(node).json(container, false));
         json.set("Mounts", MountPoints.json(MountPoints.of(node, container)));
         return json;
     }

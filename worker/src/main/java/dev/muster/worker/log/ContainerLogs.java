@@ -2,6 +2,7 @@ package dev.muster.worker.log;
 
 import dev.muster.api.Driver;
 import dev.muster.worker.log.ship.LogOrigin;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -24,6 +25,9 @@ public interface ContainerLogs extends LogReader, AutoCloseable {
      * problem.
      */
     void watch(String containerId, Consumer<String> trouble);
+
+    /** A path that always leads to the file with the newest lines; empty unless the driver is json-file. */
+    Optional<Path> file(String containerId);
 
     /** Deletes the container's log, as soon as its server has all lines. To be called once the container is deleted. */
     void remove(String containerId);

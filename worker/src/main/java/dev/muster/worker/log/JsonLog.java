@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
@@ -59,6 +60,11 @@ final class JsonLog implements AutoCloseable {
         return directory.resolve(PREFIX + generation);
     }
 
+    /** A link to the file that is being written, with the name that Docker gives that file. */
+    static Path current(Path directory) {
+        return directory.resolve(directory.getFileName() + "-json.log");
+    }
+
     static Path packed(Path directory, long generation) {
         return directory.resolve(PREFIX + generation + PACKED);
     }
@@ -76,6 +82,12 @@ final class JsonLog implements AutoCloseable {
     }
 
     private FileChannel open(long number) throws IOException {
+        if (recipe.driver().getName().isEmpty() || recipe.driver().getName().equals("json-file")) {
+            var link = directory.resolve("link.new");
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, file(directory, number).getFileName());
+            Files.move(link, current(directory), StandardCopyOption.ATOMIC_MOVE);
+        }
         return FileChannel.open(
                 file(directory, number),
                 StandardOpenOption.CREATE,
@@ -107,6 +119,10 @@ final class JsonLog implements AutoCloseable {
     void flush() throws IOException {
         if (batch.size() == 0) {
             return;
+        }
+        if (file.size() < length) {
+            // A user has emptied the file to free the disk. Positions must never go backwards.
+            rotate();
         }
         ByteBuffer bytes = ByteBuffer.wrap(batch.toByteArray());
         while (bytes.hasRemaining()) {

@@ -52,8 +52,10 @@ final class LogFiles {
                 .toList();
     }
 
-    private long length(long generation, RotatedFile file) throws IOException {
-        return generation == extent.generation() ? extent.length() : file.length();
+    /** Where the lines before a position end in a file. A user may have emptied it. */
+    private long end(long position, long generation, RotatedFile file) throws IOException {
+        long written = generation == extent.generation() ? extent.length() : OFFSETS;
+        return Math.min(generation == generation(position) ? position & OFFSETS : written, file.length());
     }
 
     /**
@@ -63,7 +65,7 @@ final class LogFiles {
         for (long generation : generations(generation(from), generation(to))) {
             try (var file = RotatedFile.open(directory, generation)) {
                 long begin = generation == generation(from) ? from & OFFSETS : 0;
-                long end = generation == generation(to) ? to & OFFSETS : length(generation, file);
+                long end = end(to, generation, file);
                 long stopped = forwards(file, generation, begin, end, visitor);
                 if (stopped >= 0) {
                     return position(generation, stopped);
@@ -105,7 +107,7 @@ final class LogFiles {
     void backwards(long from, Visitor visitor) throws IOException, InterruptedException {
         for (long generation : generations(0, generation(from)).reversed()) {
             try (var file = RotatedFile.open(directory, generation)) {
-                long end = generation == generation(from) ? from & OFFSETS : length(generation, file);
+                long end = end(from, generation, file);
                 if (!backwards(file, generation, end, visitor)) {
                     return;
                 }
@@ -193,7 +195,7 @@ final class LogFiles {
 
     private long end(long generation) throws IOException {
         try (var file = RotatedFile.open(directory, generation)) {
-            return position(generation, length(generation, file));
+            return position(generation, end(end(), generation, file));
         } catch (FileNotFoundException _) {
             return position(generation, 0);
         }

@@ -169,6 +169,11 @@ public final class LogSpool implements ContainerLogs {
                 .ifPresent(forwarder -> forwarder.watch(trouble));
     }
 
+    @Override
+    public Optional<Path> file(String containerId) {
+        return Optional.of(JsonLog.current(directory.resolve(containerId))).filter(Files::exists);
+    }
+
     /** Whether the container was configured to have no log. */
     private boolean discarded(String containerId) {
         try {

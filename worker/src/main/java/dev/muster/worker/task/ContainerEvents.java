@@ -1,6 +1,8 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.LetterCase;
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.runtime.ContainerExit;
@@ -22,7 +24,31 @@ public record ContainerEvents(HostEvents events, AssignedTask assigned) {
         events.container(action, TaskNames.containerId(assigned.id()), attributes);
     }
 
+    /** Tells that the container enters or leaves a network. */
+    public void network(String action, NetworkAttachment attachment) {
+        var id = attachment.getNetworkId();
+        var spec = assigned.network(id).map(Network::getSpec);
+        events.network(
+                action,
+                id,
+                Map.of(
+                        "container", TaskNames.containerId(assigned.id()),
+                        "name",
+                                spec.map(known -> known.getAnnotations().getName())
+                                        .orElse(id),
+                        "type",
+                                spec.map(known -> known.getDriver().getName())
+                                        .filter(name -> !name.isEmpty())
+                                        .orElse("overlay")));
+    }
+
+    public void started() {
+        assigned.task().getNetworksList().forEach(attachment -> network("connect", attachment));
+        tell("start");
+    }
+
     public void died(ContainerExit exit) {
+        assigned.task().getNetworksList().forEach(attachment -> network("disconnect", attachment));
         if (exit.oomKilled()) {
             tell("oom");
         }

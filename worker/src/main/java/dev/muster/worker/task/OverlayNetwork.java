@@ -6,6 +6,7 @@ import dev.muster.net.Overlay;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
+import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,16 @@ public record OverlayNetwork(Overlay overlay) implements SandboxNetwork {
     @Override
     public Set<String> sandboxes() {
         return overlay.sandboxes();
+    }
+
+    @Override
+    public InterfaceAddress egressGateway() {
+        return overlay.egressGateway();
+    }
+
+    @Override
+    public Optional<InterfaceAddress> egressAddress(String id) {
+        return overlay.egressAddress(id);
     }
 
     @Override

@@ -42,9 +42,8 @@ final class Preparation {
     /**
      * @param spec the spec with which the container was created, with its actual hostname
      * @param hostPorts the ports as bound
-     * @param egressAddress empty if the container has no egress network of its own
      */
-    record Prepared(ContainerSpec spec, List<PortConfig> hostPorts, String egressAddress) {}
+    record Prepared(ContainerSpec spec, List<PortConfig> hostPorts) {}
 
     private final NodeServices node;
     private final AssignedTask assigned;
@@ -153,10 +152,7 @@ final class Preparation {
             node.runtime().create(plan);
             return plan;
         });
-        return new Prepared(
-                effective,
-                sandbox == null ? List.of() : sandbox.hostPorts(),
-                sandbox == null ? "" : sandbox.egressAddress().orElse(""));
+        return new Prepared(effective, sandbox == null ? List.of() : sandbox.hostPorts());
     }
 
     private ResourceRequirements resources() {

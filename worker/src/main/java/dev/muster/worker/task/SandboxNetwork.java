@@ -5,6 +5,7 @@ import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
+import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,12 @@ public interface SandboxNetwork extends AutoCloseable {
     void detach(String id);
 
     Set<String> sandboxes();
+
+    /** The host's address in the network through which containers reach the outside. */
+    InterfaceAddress egressGateway();
+
+    /** A container's address in that network; empty if it has none. */
+    Optional<InterfaceAddress> egressAddress(String id);
 
     /** The network's description for managers and users. */
     NodeNetwork describe();

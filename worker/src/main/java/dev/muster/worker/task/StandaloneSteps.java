@@ -18,9 +18,6 @@ import java.util.function.Predicate;
  * @param assigned the container in the form of a task
  */
 public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
-    /** How a run is reached from its host. The address is empty if the container has no egress network of its own. */
-    public record Bound(List<PortConfig> ports, String egressAddress) {}
-
     /** The container's spec with the image's values, if this node can run it. */
     public ContainerSpec completed(ImageHandle image) {
         Preparation.requirePermission(node, assigned.container());
@@ -44,12 +41,12 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
         return TaskMounts.volumeNames(assigned.id(), assigned.container());
     }
 
-    /** Prepares everything up to the start. */
-    public Bound prepare(StandaloneSpec own, ImageHandle image, Optional<String> logUri) throws InterruptedException {
+    /** Prepares everything up to the start. Returns the ports as bound. */
+    public List<PortConfig> prepare(StandaloneSpec own, ImageHandle image, Optional<String> logUri)
+            throws InterruptedException {
         var preparation = new Preparation(node, assigned);
         preparation.gather(own, image, logUri);
-        var prepared = preparation.create();
-        return new Bound(prepared.hostPorts(), prepared.egressAddress());
+        return preparation.create().hostPorts();
     }
 
     /** Attaches the running container to its current set of networks. */

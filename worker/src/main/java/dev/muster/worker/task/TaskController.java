@@ -235,7 +235,7 @@ final class TaskController {
         node.startTimes().started(startedNanos - begun);
         node.directories().noteStart(taskId, node.clock().instant());
         ledger.started(containerId, spec.getHostname(), pid);
-        events().tell("start");
+        events().started();
         watch();
     }
 

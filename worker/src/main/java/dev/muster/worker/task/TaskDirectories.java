@@ -70,6 +70,11 @@ public final class TaskDirectories {
         return memory;
     }
 
+    /** The host's path of one of a container's network files below /etc; empty if it has none now. */
+    public Optional<Path> networkFile(String taskId, String name) {
+        return Optional.of(memory.networkFiles(taskId).resolve(name)).filter(Files::exists);
+    }
+
     Path configs(String taskId) {
         return directory(taskId).resolve("configs");
     }

@@ -47,7 +47,7 @@ final class TaskMemory {
      * @return the paths by name
      */
     Map<String, Path> writeNetworkFiles(String taskId, Map<String, List<String>> files) {
-        var place = directory(taskId).resolve(NETWORK);
+        var place = networkFiles(taskId);
         var paths = new TreeMap<String, Path>();
         try {
             remove(place);
@@ -67,6 +67,10 @@ final class TaskMemory {
         } catch (IOException e) {
             throw TaskFailure.temporary("could not write into " + place + ": " + e.getMessage());
         }
+    }
+
+    Path networkFiles(String taskId) {
+        return directory(taskId).resolve(NETWORK);
     }
 
     /** Binds a file or directory to a path that we control, which stays valid even if the original path changes. */

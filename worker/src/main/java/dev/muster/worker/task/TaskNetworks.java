@@ -8,6 +8,7 @@ import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
+import dev.muster.net.plan.InterfaceAddress;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -277,6 +278,15 @@ public final class TaskNetworks {
             lock.unlock();
         }
         target.detach(id);
+    }
+
+    /** Empty while no network is in place. */
+    public Optional<InterfaceAddress> egressGateway() {
+        return current().map(SandboxNetwork::egressGateway);
+    }
+
+    public Optional<InterfaceAddress> egressAddress(String id) {
+        return current().flatMap(network -> network.egressAddress(id));
     }
 
     Set<String> sandboxes() {

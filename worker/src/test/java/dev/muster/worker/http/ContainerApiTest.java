@@ -98,6 +98,8 @@ class ContainerApiTest {
                 "{'label':['com.docker.swarm.service.name=web','com.docker.swarm.task']}|2",
                 "{'label':['com.docker.swarm.service.name=db']}|0",
                 "{'status':['exited']}|0",
+                "{'is-task':['false']}|0",
+                "{'name':[null]}|2",
                 "{'status':['paused','running']}|2",
                 "{'ancestor':['busybox:1']}|2",
                 "{'ancestor':['busybox:2']}|0",
@@ -112,7 +114,7 @@ class ContainerApiTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"{'colour':['red']}", "{'status':['odd']}", "{'name':['(']}", "3"})
+            value = {"{'colour':['red']}", "{'status':['odd']}", "{'is-task':['odd']}", "{'name':['(']}", "3"})
     void refusesFiltersThatThereAreNot(String filters) {
         assertThat(client.get(filters(filters.replace('\'', '"'))).status()).isEqualTo(400);
     }
@@ -176,6 +178,21 @@ class ContainerApiTest {
                         "\"total_usage\":10000000", "\"precpu_stats\":{\"cpu_usage\"", "\"op\":\"read\",\"value\":4096")
                 .doesNotContain("\"preread\":\"0001");
         assertThat(client.get("/containers/web.1/stats?stream=0&one-shot=1").body())
-                .contains("\"precpu_stats\":{}");
+                .contains(
+                        "\"precpu_stats\":{\"cpu_usage\":{\"total_usage\":0,",
+                        "\"usage_in_usermode\":7000000",
+                        "\"throttled_periods\":2");
+    }
+
+    @Test
+    void theStatsOfAStoppedContainerHaveAllFields() {
+        client.post("/containers/web.1/stop?t=0", "");
+        assertThat(client.get("/containers/web.1/stats?stream=0").body())
+                .contains("\"memory_stats\":{\"usage\":0,\"limit\":0,", "\"pids_stats\":{\"current\":0");
+    }
+
+    @Test
+    void theDescriptionHasOnlyTheVariablesThatWereSet() {
+        assertThat(client.get("/containers/web.1/json").body()).doesNotContain("HOSTNAME=");
     }
 }

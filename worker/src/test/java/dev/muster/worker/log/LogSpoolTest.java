@@ -91,6 +91,24 @@ class LogSpoolTest {
         }
     }
 
+    @Test
+    void aUserMayEmptyTheFileThatIsShown() throws Exception {
+        try (LogSpool spool = open()) {
+            spool.prepare("c1", DEFAULT, TestLogs.ORIGIN);
+            write("out." + FIRST, "one\n");
+            assertThat(texts(spool, LogQuery.everything())).containsExactly("one\n");
+            Path shown = spool.file("c1").orElseThrow();
+            assertThat(shown).content().contains("one");
+
+            Files.writeString(shown, "");
+
+            assertThat(texts(spool, LogQuery.everything())).isEmpty();
+            write("out." + FIRST, "two\n");
+            assertThat(texts(spool, LogQuery.everything())).containsExactly("two\n");
+            assertThat(shown).content().contains("two");
+        }
+    }
+
     private static LogQuery query(boolean stdout, boolean stderr, OptionalLong tail) {
         return new LogQuery(stdout, stderr, false, tail, Optional.empty(), Optional.empty());
     }

@@ -9,6 +9,7 @@ import dev.muster.worker.log.LogLine;
 import dev.muster.worker.log.LogQuery;
 import dev.muster.worker.log.LogSink;
 import dev.muster.worker.log.ship.LogOrigin;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +65,11 @@ public final class FakeLogs implements ContainerLogs {
         } finally {
             lock.unlock();
         }
+    }
+
+    @Override
+    public Optional<Path> file(String containerId) {
+        return Optional.empty();
     }
 
     @Override

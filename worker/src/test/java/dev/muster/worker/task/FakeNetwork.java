@@ -6,6 +6,7 @@ import dev.muster.net.OverlayException;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
+import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +38,17 @@ public final class FakeNetwork implements SandboxNetwork {
     /** Programming fails until told otherwise. */
     public void refuse(Optional<OverlayException> failure) {
         refusal = failure;
+    }
+
+    @Override
+    public InterfaceAddress egressGateway() {
+        return InterfaceAddress.parse("172.18.0.1/16");
+    }
+
+    @Override
+    public Optional<InterfaceAddress> egressAddress(String id) {
+        return Optional.of(InterfaceAddress.parse("172.18.0.2/16"))
+                .filter(_ -> sandboxes().contains(id));
     }
 
     @Override

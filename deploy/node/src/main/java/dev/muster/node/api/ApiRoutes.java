@@ -1,6 +1,5 @@
 package dev.muster.node.api;
 
-import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
@@ -16,6 +15,7 @@ import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.http.ClusterRoutes;
 import dev.muster.manager.http.ControlRoutes;
 import dev.muster.manager.http.EventRoutes;
+import dev.muster.manager.http.NodeNetworks;
 import dev.muster.manager.http.ObjectJson;
 import dev.muster.node.docker.DockerContainers;
 import dev.muster.node.docker.DockerDiskUse;
@@ -32,7 +32,8 @@ import dev.muster.node.member.Member;
 import dev.muster.node.metrics.CountedAccess;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.rpc.RpcCode;
-import java.util.List;
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.http.Attachments;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -61,7 +62,8 @@ final class ApiRoutes {
                 .clientStreaming(NodeCalls.restoreUpload(), node::restoreUpload)
                 .unary(NodeCalls.nodeInfo(), node::nodeInfo)
                 .unary(NodeCalls.version(), node::version);
-        new ClusterRoutes(part::control, () -> networks(host), host.sources().clock()).addTo(router);
+        var networks = networks(host.worker().containers());
+        new ClusterRoutes(part::control, networks, host.sources().clock()).addTo(router);
         new EventRoutes(part.events(), host.sources().clock()).addTo(router);
         new DockerMembership(node::init, node::join, node::leave, node::unlock).addTo(router);
         var containers = new DockerContainers(
@@ -70,7 +72,7 @@ final class ApiRoutes {
                 () -> part.member().map(member -> member.identity().nodeId()).orElse(""),
                 host.sources().secureRandom());
         containers.addTo(router);
-        ControlRoutes.add(router, part::control, containers::execHere);
+        ControlRoutes.add(router, part::control, networks, containers::execHere);
         new DockerDiskUse(host.worker()::diskUse).addTo(router);
         new DockerVolumes(
                         host.worker().volumes(),
@@ -128,11 +130,14 @@ final class ApiRoutes {
                         .collect(Collectors.toSet()));
     }
 
-    /** The networks that this host's containers are attached to. */
-    private static List<Network> networks(Host host) {
-        return host.worker().containers().node().networks().assigned().values().stream()
-                .map(NetworkAssignment::getNetwork)
-                .toList();
+    private static NodeNetworks networks(Containers containers) {
+        var attachments = new Attachments(containers.node());
+        return new NodeNetworks(
+                () -> containers.node().networks().assigned().values().stream()
+                        .map(NetworkAssignment::getNetwork)
+                        .toList(),
+                attachments::bridge,
+                id -> attachments.members(containers, id));
     }
 
     private static Optional<ClusterSummary> cluster(ClusterPart part) {

@@ -4,6 +4,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.http.DockerRequest;
+import dev.muster.manager.http.DockerVersion;
 import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -34,7 +35,7 @@ public final class DockerFrame implements Handler {
 
     public DockerFrame(Handler inner, String serverVersion) {
         this.inner = inner;
-        this.serverVersion = serverVersion;
+        this.serverVersion = DockerVersion.of(serverVersion);
     }
 
     @Override

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GetNetworkRequest;
-import dev.muster.api.NetworkSpec;
+import dev.muster.api.Network;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
@@ -26,8 +26,11 @@ import dev.muster.worker.http.ContainerApi;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Requests that create, change, connect and prune stand-alone containers of this node.
@@ -97,7 +100,8 @@ record DockerStandalones(
 
     private void connect(DockerRequest request) throws IOException, InterruptedException {
         var body = request.body();
-        if (overlay(request.id()).filter(network -> !network.getAttachable()).isPresent()) {
+        var overlay = overlay(request.id());
+        if (overlay.filter(network -> !network.getSpec().getAttachable()).isPresent()) {
             throw new HttpFailure(
                     403,
                     "Could not attach to network " + request.id()
@@ -105,30 +109,43 @@ record DockerStandalones(
                             + " not manually attachable");
         }
         changes(body.path("Container").asText(), "service update --network-add", "ConnectContainer")
-                .connect(StandaloneForms.endpoint(request.id(), body.path("EndpointConfig")));
+                .connect(StandaloneForms.endpoint(request.id(), body.path("EndpointConfig")), names(overlay));
         request.exchange().respond(200);
     }
 
     /**
-     * The overlay network's spec. Empty for a predefined network, and on a worker, which learns of a network only when
+     * The overlay network. Empty for a predefined network, and on a worker, which learns of a network only when
      * a container needs it.
      */
-    private Optional<NetworkSpec> overlay(String reference) {
+    private Optional<Network> overlay(String reference) {
         try {
             return manager.get()
                     .filter(_ -> PredefinedNetwork.of(reference).isEmpty())
                     .map(control -> control.networks()
                             .get(GetNetworkRequest.newBuilder().setId(reference).build())
-                            .getNetwork()
-                            .getSpec());
+                            .getNetwork());
         } catch (RpcFailure e) {
             throw new HttpFailure(e.code().httpStatus(), e.text());
         }
     }
 
+    private static Set<String> names(Optional<Network> overlay) {
+        return overlay.stream()
+                .flatMap(network -> Stream.of(
+                        network.getId(), network.getSpec().getAnnotations().getName()))
+                .collect(Collectors.toSet());
+    }
+
     private void disconnect(DockerRequest request) throws IOException, InterruptedException {
+        Optional<Network> overlay;
+        try {
+            overlay = overlay(request.id());
+        } catch (HttpFailure _) {
+            // A container can also leave a network that has been removed.
+            overlay = Optional.empty();
+        }
         changes(request.body().path("Container").asText(), "service update --network-rm", "DisconnectContainer")
-                .disconnect(request.id());
+                .disconnect(request.id(), names(overlay));
         request.exchange().respond(200);
     }
 

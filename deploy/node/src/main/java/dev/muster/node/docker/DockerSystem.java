@@ -12,6 +12,7 @@ import dev.muster.api.Plugin;
 import dev.muster.api.VersionResponse;
 import dev.muster.http.Exchange;
 import dev.muster.http.Router;
+import dev.muster.manager.http.DockerVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -83,7 +84,8 @@ public final class DockerSystem {
         ObjectNode body = json.createObjectNode();
         body.putObject("Platform").put("Name", "Muster");
         ArrayNode components = body.putArray("Components");
-        ObjectNode engine = components.addObject().put("Name", "Engine").put("Version", v.getVersion());
+        ObjectNode engine =
+                components.addObject().put("Name", "Engine").put("Version", DockerVersion.of(v.getVersion()));
         engine.putObject("Details")
                 .put("ApiVersion", v.getApiVersion())
                 .put("MinAPIVersion", v.getMinApiVersion())
@@ -94,9 +96,10 @@ public final class DockerSystem {
                 .put("KernelVersion", v.getKernelVersion())
                 .put("JavaVersion", v.getJavaVersion())
                 .put("Experimental", "false");
+        component(components, "Muster", v.getVersion());
         component(components, "containerd", v.getContainerdVersion());
         component(components, v.getOciRuntime(), v.getOciRuntimeVersion());
-        return body.put("Version", v.getVersion())
+        return body.put("Version", DockerVersion.of(v.getVersion()))
                 .put("ApiVersion", v.getApiVersion())
                 .put("MinAPIVersion", v.getMinApiVersion())
                 .put("GitCommit", v.getGitCommit())
@@ -153,7 +156,7 @@ public final class DockerSystem {
                 .put("DockerRootDir", info.getDataDir())
                 .put("Name", info.getHostname())
                 .put("ExperimentalBuild", false)
-                .put("ServerVersion", info.getServerVersion())
+                .put("ServerVersion", DockerVersion.of(info.getServerVersion()))
                 .put("DefaultRuntime", info.getOciRuntime())
                 .put("LiveRestoreEnabled", true)
                 .put("InitBinary", "docker-init");

@@ -154,7 +154,8 @@ public final class DockerTransfers {
 
     private void load(Exchange exchange) throws IOException {
         boolean quiet = new DockerRequest(exchange).isOn("quiet");
-        ProgressStream.serve(exchange, messages -> {
+        // Docker's clients look for the error of a load among its messages.
+        ProgressStream.serve(exchange, false, messages -> {
             PullProgress progress = quiet
                     ? PullProgress.ignored()
                     : (layer, phase, done, total) -> {

@@ -48,11 +48,16 @@ final class ProgressStream {
      * @throws IOException when the client has disconnected
      */
     static void serve(Exchange exchange, Work work) throws IOException {
+        serve(exchange, true, work);
+    }
+
+    /** @param failsEarly if false, every failure is a message */
+    static void serve(Exchange exchange, boolean failsEarly, Work work) throws IOException {
         ProgressStream messages = new ProgressStream();
         Thread worker = Thread.ofVirtual().name("image-work").start(() -> messages.run(work));
         exchange.onClientGone(worker::interrupt);
         try {
-            messages.writeTo(exchange);
+            messages.writeTo(exchange, failsEarly);
         } finally {
             worker.interrupt();
             join(worker);
@@ -83,9 +88,9 @@ final class ProgressStream {
         }
     }
 
-    private void writeTo(Exchange exchange) throws IOException {
+    private void writeTo(Exchange exchange, boolean failsEarly) throws IOException {
         Optional<ObjectNode> next = next();
-        if (next.isEmpty() && failure != null) {
+        if (failsEarly && next.isEmpty() && failure != null) {
             throw new HttpFailure(status(failure), words(failure));
         }
         try (OutputStream out = exchange.stream(200, "application/json")) {

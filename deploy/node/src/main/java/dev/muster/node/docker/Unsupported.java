@@ -2,6 +2,7 @@ package dev.muster.node.docker;
 
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +14,7 @@ final class Unsupported {
             "images are not made from containers: use export and import",
             List.of("POST /commit"),
             "there are no plugins",
-            List.of("GET /plugins", "GET /plugins/{rest...}", "POST /plugins/{rest...}", "DELETE /plugins/{rest...}"),
+            List.of("GET /plugins/{rest...}", "POST /plugins/{rest...}", "DELETE /plugins/{rest...}"),
             "there are no checkpoints of containers",
             List.of(
                     "GET /containers/{id}/checkpoints",
@@ -25,6 +26,11 @@ final class Unsupported {
     private Unsupported() {}
 
     static void addTo(Router router) {
+        // An empty list is the true answer.
+        router.add(
+                "GET",
+                "/plugins",
+                exchange -> exchange.respond(200, "application/json", "[]".getBytes(StandardCharsets.UTF_8)));
         ROUTES.forEach((why, routes) -> routes.forEach(route -> {
             var words = route.split(" ", 2);
             router.add(words[0], words[1], exchange -> {

@@ -34,7 +34,9 @@ class DockerFrameTest {
             Channels.newOutputStream(channel)
                     .write(("GET " + path + " HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
             String answer = new String(Channels.newInputStream(channel).readAllBytes(), UTF_8);
-            assertThat(answer).containsIgnoringCase("Api-Version: " + DockerFrame.NEWEST);
+            assertThat(answer)
+                    .containsIgnoringCase("Api-Version: " + DockerFrame.NEWEST)
+                    .contains("Docker/28.3.0+muster.0.1 (linux)");
             return answer.substring(answer.indexOf("\r\n\r\n") + 4);
         }
     }

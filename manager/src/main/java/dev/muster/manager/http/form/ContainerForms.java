@@ -1,6 +1,5 @@
 package dev.muster.manager.http.form;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -49,15 +48,16 @@ final class ContainerForms {
             .orElse("SELinuxContext", "selinux", SELINUX, NULL)
             .group(
                     "Seccomp",
+                    privileges -> privileges.getSeccompValue() != 0
+                            || !privileges.getSeccompProfile().isEmpty(),
                     Form.of(Privileges.getDefaultInstance())
                             .always("Mode", "seccomp")
                             .some("Profile", "seccomp_profile"))
-            .group("AppArmor", Form.of(Privileges.getDefaultInstance()).always("Mode", "apparmor_disabled", APPARMOR))
+            .group(
+                    "AppArmor",
+                    Privileges::getApparmorDisabled,
+                    Form.of(Privileges.getDefaultInstance()).always("Mode", "apparmor_disabled", APPARMOR))
             .always("NoNewPrivileges");
-
-    /** When no privileges are set, Docker's responses have exactly these two fields. */
-    private static final JsonNode NO_PRIVILEGES =
-            JSON.objectNode().putNull("CredentialSpec").putNull("SELinuxContext");
 
     private static final Form<BindOptions> BIND = Form.of(BindOptions.getDefaultInstance())
             .some("Propagation")
@@ -164,7 +164,7 @@ final class ContainerForms {
             .some("Dir")
             .some("User")
             .some("Groups")
-            .orElse("Privileges", "privileges", PRIVILEGES, NO_PRIVILEGES)
+            .filled("Privileges", "privileges", PRIVILEGES)
             .some("Init")
             .some("StopSignal")
             .some("TTY")

@@ -18,7 +18,10 @@ import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the settings that Docker's clients send for a stand-alone container. An unsupported option is refused with an
@@ -26,6 +29,7 @@ import java.util.Set;
  */
 public final class StandaloneForms {
     private static final String HOST_CONFIG = "HostConfig";
+    private static final int SHORT_ID = 12;
 
     /**
      * Unsupported fields of HostConfig. Each must be unset, or have the value after its equals sign, which applies
@@ -73,6 +77,7 @@ public final class StandaloneForms {
                             .some("CapDrop", "capability_drop")
                             .some("Ulimits", "ulimits", ContainerForms.ULIMIT)
                             .some("OomScoreAdj")
+                            .some("Isolation")
                             .some("Privileged")
                             .some("Devices", "devices", ContainerForms.DEVICE));
 
@@ -179,7 +184,12 @@ public final class StandaloneForms {
 
     /** A container's settings for one network; they may be missing. */
     public static NetworkAttachmentConfig endpoint(String network, JsonNode settings) {
-        refuse(settings, List.of("Links", "MacAddress", "GwPriority"));
+        refuse(
+                settings,
+                List.of(
+                        "Links",
+                        "GwPriority",
+                        "MacAddress=" + derivedMac(at(settings, "IPAddress").asText(""))));
         refuse(at(settings, "IPAMConfig"), List.of("IPv4Address", "IPv6Address", "LinkLocalIPs"));
         if (network.startsWith("container:")) {
             throw new HttpFailure(
@@ -192,6 +202,18 @@ public final class StandaloneForms {
                 .build();
     }
 
+    /**
+     * The hardware address that a container with this IP address has. Next to that address it is no wish: a client has
+     * copied both from the description of another container.
+     */
+    private static String derivedMac(String address) {
+        return address.matches("([0-9]{1,3}\\.){3}[0-9]{1,3}")
+                ? Stream.of(address.split("\\.", -1))
+                        .map(octet -> String.format("%02x", Integer.parseInt(octet)))
+                        .collect(Collectors.joining(":", "02:42:", ""))
+                : "";
+    }
+
     private static Collection<NetworkAttachmentConfig> networks(JsonNode body) {
         var endpoints = at(at(body, "NetworkingConfig"), "EndpointsConfig");
         var mode = at(body, "NetworkDisabled").asBoolean()
@@ -199,7 +221,13 @@ public final class StandaloneForms {
                 : at(at(body, HOST_CONFIG), "NetworkMode").asText("");
         var names = new LinkedHashSet<String>();
         if (!mode.isEmpty() && !mode.equals("default")) {
-            names.add(mode);
+            // In a copied description, the mode may be the id of a network that is listed by its name.
+            names.add(endpoints.properties().stream()
+                    .filter(each -> mode.length() >= SHORT_ID
+                            && at(each.getValue(), "NetworkID").asText("").startsWith(mode))
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .orElse(mode));
         }
         endpoints.fieldNames().forEachRemaining(names::add);
         return names.stream()
