@@ -94,6 +94,15 @@ groups:
             Its tasks run elsewhere if there is room. "muster node ls" names the node. Bring it back, or remove it with
             "muster node rm".
           dashboard: '{{ $externalLabels.muster_dashboard }}/nodes'
+      - alert: MusterNodeProblems
+        for: 5m
+        expr: 'muster_node_problems > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.node }} cannot apply what it was given'
+          description: >-
+            Its containers may lack networks or ports. "muster node ls" gives the reason.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/nodes'
       # During an update, fewer replicas may run for a while.
       - alert: MusterServiceBelowReplicas
         for: 5m

@@ -38,6 +38,7 @@ tests:
       - {eval_time: 100m, alertname: MusterSlowDisk, exp_alerts: []}
       - {eval_time: 100m, alertname: MusterStateNearLimit, exp_alerts: []}
       - {eval_time: 100m, alertname: MusterNodeDown, exp_alerts: []}
+      - {eval_time: 100m, alertname: MusterNodeProblems, exp_alerts: []}
       - {eval_time: 100m, alertname: MusterServiceBelowReplicas, exp_alerts: []}
       - {eval_time: 100m, alertname: MusterUpdateStopped, exp_alerts: []}
       - {eval_time: 100m, alertname: MusterTasksFailing, exp_alerts: []}
@@ -61,6 +62,7 @@ tests:
       - {series: 'muster_state_bytes{instance="a"}', values: '90x120'}
       - {series: 'muster_state_limit_bytes{instance="a"}', values: '100x120'}
       - {series: 'muster_nodes{state="down",instance="a"}', values: '1x120'}
+      - {series: 'muster_node_problems{node="larch",instance="a"}', values: '1x120'}
       - {series: 'muster_service_replicas_desired{stack="s",service="web",instance="a"}', values: '3x120'}
       - {series: 'muster_service_replicas_running{stack="s",service="web",instance="a"}', values: '2x120'}
       - {series: 'muster_service_update_state{stack="s",service="web",state="paused",instance="a"}', values: '1x120'}
@@ -149,6 +151,15 @@ tests:
               description: >-
                 Its tasks run elsewhere if there is room. "muster node ls" names the node. Bring it back, or
                 remove it with "muster node rm".
+              dashboard: https://manager:9377/nodes
+      - eval_time: 100m
+        alertname: MusterNodeProblems
+        exp_alerts:
+          - exp_labels: {node: larch, instance: a, severity: warning}
+            exp_annotations:
+              summary: 'larch cannot apply what it was given'
+              description: >-
+                Its containers may lack networks or ports. "muster node ls" gives the reason.
               dashboard: https://manager:9377/nodes
       - eval_time: 100m
         alertname: MusterServiceBelowReplicas

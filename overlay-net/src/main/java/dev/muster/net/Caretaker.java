@@ -1,6 +1,8 @@
 package dev.muster.net;
 
+import dev.muster.api.NodeProblem;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +34,11 @@ final class Caretaker implements AutoCloseable {
     private final Condition closing;
     private final LongSupplier nanoClock;
     private final Supplier<List<Duty>> duties;
-    private Map<String, Failure> failures = Map.of();
+    private final Problems problems;
+
+    /** For each part, the number of failed rounds in a row. */
+    private Map<Part, Integer> failures = Map.of();
+
     private boolean closed;
 
     /**
@@ -41,9 +47,9 @@ final class Caretaker implements AutoCloseable {
      * @param hopeless gets the reason when the repair has failed for {@link #ROUNDS} rounds in a row, and again after
      *     as many more
      */
-    record Duty(String what, Look look, Consumer<String> hopeless) {
-        Duty(String what, Look look) {
-            this(what, look, why -> {});
+    record Duty(Part part, Look look, Consumer<String> hopeless) {
+        Duty(Part part, Look look) {
+            this(part, look, why -> {});
         }
     }
 
@@ -53,11 +59,9 @@ final class Caretaker implements AutoCloseable {
         boolean run();
     }
 
-    /** The number of failed rounds in a row, and the last reason. */
-    private record Failure(int rounds, String why) {}
-
     /** @param duties called under the lock, before each round */
-    Caretaker(ReentrantLock lock, LongSupplier nanoClock, Supplier<List<Duty>> duties) {
+    Caretaker(ReentrantLock lock, LongSupplier nanoClock, Supplier<List<Duty>> duties, Problems problems) {
+        this.problems = problems;
         this.lock = lock;
         this.closing = lock.newCondition();
         this.nanoClock = nanoClock;
@@ -108,7 +112,8 @@ final class Caretaker implements AutoCloseable {
      * this is closed.
      */
     OptionalLong perform(List<Duty> round) {
-        var failed = new HashMap<String, Failure>();
+        var failed = new HashMap<Part, Integer>();
+        var found = new ArrayList<NodeProblem>();
         long worked = 0;
         for (var duty : round) {
             lock.lock();
@@ -117,13 +122,17 @@ final class Caretaker implements AutoCloseable {
                     return OptionalLong.empty();
                 }
                 long start = nanoClock.getAsLong();
-                look(duty).ifPresent(failure -> failed.put(duty.what, failure));
+                look(duty).ifPresent(why -> {
+                    found.add(duty.part.failed(why));
+                    failed.put(duty.part, failed(duty, why));
+                });
                 worked += nanoClock.getAsLong() - start;
             } finally {
                 lock.unlock();
             }
         }
         failures = failed;
+        problems.found(Problems.Source.CHECKS, found);
         lock.lock();
         try {
             return closed ? OptionalLong.empty() : OptionalLong.of(worked);
@@ -132,27 +141,24 @@ final class Caretaker implements AutoCloseable {
         }
     }
 
-    /** Runs a duty, and returns the failure if the repair did not succeed. */
-    private Optional<Failure> look(Duty duty) {
+    /** Runs a duty, and returns the reason if the repair did not succeed. */
+    private Optional<String> look(Duty duty) {
         try {
             if (duty.look.run()) {
-                LOG.log(System.Logger.Level.WARNING, "{0}: repaired a changed or missing part", duty.what);
+                LOG.log(System.Logger.Level.WARNING, "{0}: repaired a changed or missing part", duty.part.name());
             }
             return Optional.empty();
         } catch (RuntimeException e) {
-            return Optional.of(failed(duty, String.valueOf(e.getMessage())));
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
-    private Failure failed(Duty duty, String why) {
-        var before = failures.getOrDefault(duty.what, new Failure(0, ""));
-        if (!why.equals(before.why)) {
-            LOG.log(System.Logger.Level.WARNING, "{0}: cannot be repaired, trying again: {1}", duty.what, why);
-        }
-        if ((before.rounds + 1) % ROUNDS == 0) {
+    private int failed(Duty duty, String why) {
+        int rounds = failures.getOrDefault(duty.part, 0) + 1;
+        if (rounds % ROUNDS == 0) {
             duty.hopeless.accept(why);
         }
-        return new Failure(before.rounds + 1, why);
+        return rounds;
     }
 
     /** Must be called under the lock. */

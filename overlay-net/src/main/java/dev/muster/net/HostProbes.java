@@ -93,7 +93,7 @@ final class HostProbes implements AutoCloseable {
                 }
             }
         } catch (KernelException e) {
-            LOG.log(System.Logger.Level.WARNING, "other hosts cannot be probed", e);
+            LOG.log(System.Logger.Level.WARNING, "other hosts cannot be probed: " + e.getMessage());
             tell(Set.of());
         }
     }

@@ -1,6 +1,7 @@
 package dev.muster.net;
 
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.lb.HostTable;
@@ -75,7 +76,7 @@ final class HostSide implements AutoCloseable {
      */
     private boolean programmed;
 
-    private Set<PublishedPort> disregarded = Set.of();
+    private volatile Optional<NodeProblem> unserved = Optional.empty();
     private Set<Ipv4> lost = new TreeSet<>();
 
     private HostSide(OverlayConfig config, NetworkNamespace host, HostLinks links, HostTable table, int mtu) {
@@ -135,6 +136,11 @@ final class HostSide implements AutoCloseable {
                 .setIpv6Ports(ipv6.active())
                 .addAllOpenedFirewalls(firewalls.opened())
                 .build();
+    }
+
+    /** Callable from any thread. */
+    Optional<NodeProblem> unservedPorts() {
+        return unserved;
     }
 
     Ipv6Ports ipv6() {
@@ -295,14 +301,14 @@ final class HostSide implements AutoCloseable {
                 .orElseGet(TreeMap::new);
         var ours = new TreeSet<>(published.keySet());
         ours.retainAll(reserved());
-        if (!ours.isEmpty() && !ours.equals(disregarded)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "a service publishes {0}, which nodes use to reach each other: it is not served. Publish another"
-                            + " port",
-                    ours);
+        var problem = ours.stream()
+                .findFirst()
+                .map(port -> Part.of("port " + port)
+                        .failed("it is not served, because nodes use it to reach each other. Publish another port"));
+        if (!problem.equals(unserved)) {
+            problem.ifPresent(found -> LOG.log(System.Logger.Level.WARNING, found.getMessage()));
         }
-        disregarded = ours;
+        unserved = problem;
         published.keySet().removeAll(reserved());
         mesh = mesh.follow(published);
         meshAddresses = ingress == null ? Map.of() : ServicePlan.addressed(ingress.tables());

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkPeer;
+import dev.muster.api.NodeProblem;
 import dev.muster.net.dns.NetworkNames;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetlinkSocket;
@@ -168,6 +169,16 @@ final class LocalNetworks implements AutoCloseable {
         }
     }
 
+    /** The tunnels as a part, for these networks. */
+    static Part encryption(Collection<NetworkTables> networks) {
+        return Part.ofNetworks(
+                "encryption", networks.stream().filter(NetworkTables::encrypted).toList());
+    }
+
+    List<NetworkTables> tables() {
+        return networks.values().stream().map(LocalNetwork::tables).toList();
+    }
+
     boolean anyEncrypted() {
         return networks.values().stream().anyMatch(network -> network.tables().encrypted());
     }
@@ -177,7 +188,8 @@ final class LocalNetworks implements AutoCloseable {
      *
      * @param problems collects the failures
      */
-    void drop(SortedMap<String, NetworkTables> desired, Collection<SandboxRecord> sandboxes, List<String> problems) {
+    void drop(
+            SortedMap<String, NetworkTables> desired, Collection<SandboxRecord> sandboxes, List<NodeProblem> problems) {
         failures.clear();
         assigned = Set.copyOf(desired.keySet());
         var inUse = sandboxes.stream()
@@ -186,7 +198,7 @@ final class LocalNetworks implements AutoCloseable {
                 .collect(Collectors.toSet());
         for (var id : LocalNetwork.pinned(pins)) {
             if (!desired.containsKey(id) && !inUse.contains(id)) {
-                Refusals.attempt(problems, "removing network " + id, () -> destroy(id));
+                Refusals.attempt(problems, Part.of("removing network " + id), () -> destroy(id));
             }
         }
     }
@@ -203,7 +215,7 @@ final class LocalNetworks implements AutoCloseable {
     List<Caretaker.Duty> duties() {
         return networks.entrySet().stream()
                 .map(entry -> new Caretaker.Duty(
-                        "network " + entry.getValue().tables().name(),
+                        Part.ofNetwork(entry.getValue().tables()),
                         // It may have been removed meanwhile.
                         () -> get(entry.getKey())
                                 .filter(entry.getValue()::equals)

@@ -1,9 +1,11 @@
 package dev.muster.net;
 
 import static dev.muster.net.Refusals.attempt;
+import static dev.muster.net.Refusals.tolerate;
 import static dev.muster.net.Refusals.translated;
 
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.dns.DnsServer;
 import dev.muster.net.dns.HostResolvers;
@@ -24,6 +26,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * This node's part of all overlay networks; there is one per daemon. Everything that it creates lives in the kernel and
@@ -36,6 +39,7 @@ public final class Overlay implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Losses losses = new Losses();
+    private final Problems problems = new Problems();
     private final NetworkNamespace hostNamespace;
     private final HostSide host;
     private final Tunnels tunnels;
@@ -65,7 +69,7 @@ public final class Overlay implements AutoCloseable {
         this.networks = new LocalNetworks(config, pins, host, tunnels);
         this.listeners = new SandboxListeners(pins);
         var resolvers = new HostResolvers(config.resolvConf());
-        this.caretaker = new Caretaker(lock, nanoClock, this::duties);
+        this.caretaker = new Caretaker(lock, nanoClock, this::round, problems);
         this.probes = new HostProbes(hostNamespace, host.links().ingressLink(), this::hostsChanged);
         this.dns = DnsServer.start(hostNamespace, nanoClock, random, resolvers::servers);
         this.sandboxes = new Sandboxes(config, host, networks, resolvers, dns, losses);
@@ -110,49 +114,60 @@ public final class Overlay implements AutoCloseable {
      * @throws OverlayException if the kernel refuses a part; the rest is in force, and the next call tries again
      */
     public void program(OverlayTables tables) {
-        var problems = new ArrayList<String>();
         locked(() -> {
             told = tables;
-            enforce(problems);
+            var found = enforce().stream().map(NodeProblem::getMessage).toList();
+            if (!found.isEmpty()) {
+                throw OverlayException.temporary("not all networks are in force: " + String.join("; ", found));
+            }
         });
-        if (!problems.isEmpty()) {
-            throw OverlayException.temporary("not all networks are in force: " + String.join("; ", problems));
-        }
     }
 
-    private void enforce(List<String> problems) {
+    private List<NodeProblem> enforce() {
+        var found = new ArrayList<NodeProblem>();
         var silent = probes.silent();
         var tables = told.avoiding(silent);
         var indexed = NetworkTables.index(tables.networks(), tables.peers(), tables.endpoints(), tables.services());
-        problems.addAll(indexed.problems());
+        indexed.problems()
+                .forEach(why -> found.add(Part.of("the managers' tables").failed(why)));
         var desired = indexed.byId();
-        networks.drop(desired, sandboxes.all(), problems);
-        attempt(problems, "encryption", () -> networks.encrypt(desired));
+        networks.drop(desired, sandboxes.all(), found);
+        attempt(found, LocalNetworks.encryption(desired.values()), () -> networks.encrypt(desired));
         for (var network : desired.values()) {
             attempt(
-                    problems,
-                    "network " + network.name(),
+                    found,
+                    Part.ofNetwork(network),
                     () -> networks.program(network, sandboxes.all()).abandon(silent));
         }
         attempt(
-                problems,
-                "routing mesh",
+                found,
+                Part.ofNetworks(
+                        "published ports",
+                        desired.values().stream().filter(NetworkTables::ingress).toList()),
                 () -> host.program(networks.ingress(), networks.peers(), networks.anyEncrypted()));
         if (networks.takeAdopted() || !programmed) {
-            look(problems);
+            look(found);
         }
-        sandboxes.welcome(problems);
+        sandboxes.welcome(found);
         programmed = true;
         dns.names(networks.names());
-        attempt(new ArrayList<>(), "probes of other hosts", () -> probes.follow(desired.values()));
+        tolerate("probes of other hosts", () -> probes.follow(desired.values()));
+        problems.found(Problems.Source.TABLES, found);
+        return found;
     }
 
     private void hostsChanged() {
         locked(() -> {
             if (!closed) {
-                enforce(new ArrayList<>());
+                enforce();
             }
         });
+    }
+
+    /** What is not in force at the moment. The log has named each problem. Does not wait for the lock. */
+    public List<NodeProblem> problems() {
+        return Stream.concat(problems.all().stream(), host.unservedPorts().stream())
+                .toList();
     }
 
     /** The status for managers and users. Does not wait for the lock. */
@@ -166,18 +181,32 @@ public final class Overlay implements AutoCloseable {
                 .build();
     }
 
+    /** The duties of the next round. They include another attempt at the tables, if the last one was incomplete. */
+    private List<Caretaker.Duty> round() {
+        var duties = duties();
+        if (programmed
+                && !(sandboxes.welcomed() && problems.of(Problems.Source.TABLES).isEmpty())) {
+            duties.add(new Caretaker.Duty(Part.ofHost("networks"), () -> {
+                enforce();
+                return false;
+            }));
+        }
+        return duties;
+    }
+
     /** The periodic checks. Each one repairs its part. */
     private List<Caretaker.Duty> duties() {
         var duties = new ArrayList<>(networks.duties());
-        duties.add(new Caretaker.Duty("the host's links and rules", () -> host.mend(sandboxes.egressAddresses())));
-        duties.add(new Caretaker.Duty("host-mode ports for this node's containers", () -> {
+        duties.add(new Caretaker.Duty(
+                Part.ofHost("the host's links and rules"), () -> host.mend(sandboxes.egressAddresses())));
+        duties.add(new Caretaker.Duty(Part.of("host-mode ports for this node's containers"), () -> {
             host.mendHairpins();
             return false;
         }));
-        duties.add(new Caretaker.Duty("the tunnels of encrypted networks", tunnels::mend));
+        duties.add(new Caretaker.Duty(LocalNetworks.encryption(networks.tables()), tunnels::mend));
         duties.addAll(sandboxes.duties());
-        duties.add(new Caretaker.Duty("ports over IPv6", this::mendIpv6));
-        duties.add(new Caretaker.Duty("leftovers", () -> {
+        duties.add(new Caretaker.Duty(Part.of("ports over IPv6"), this::mendIpv6));
+        duties.add(new Caretaker.Duty(Part.of("leftovers"), () -> {
             networks.sweep();
             host.sweep(sandboxes.egressAddresses());
             return false;
@@ -201,9 +230,8 @@ public final class Overlay implements AutoCloseable {
         locked(() -> look(new ArrayList<>()));
     }
 
-    private void look(List<String> problems) {
-        duties().forEach(
-                        duty -> attempt(problems, duty.what(), () -> duty.look().run()));
+    private void look(List<NodeProblem> found) {
+        duties().forEach(duty -> attempt(found, duty.part(), () -> duty.look().run()));
     }
 
     /**
@@ -235,7 +263,9 @@ public final class Overlay implements AutoCloseable {
                 try {
                     return sandboxes.build(spec);
                 } catch (KernelException e) {
-                    LOG.log(System.Logger.Level.WARNING, "checking the networks before trying again", e);
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "checking the networks before trying again: " + e.getMessage());
                     look();
                     return sandboxes.build(spec);
                 }
@@ -292,12 +322,12 @@ public final class Overlay implements AutoCloseable {
      * connected, and a mistake can be undone. If the kernel refuses the change, the periodic checks retry it.
      */
     public void reserve(Set<Integer> tcpPorts) {
-        locked(() -> attempt(new ArrayList<>(), "the daemon's own ports", () -> host.reserve(tcpPorts)));
+        locked(() -> tolerate("the daemon's own ports", () -> host.reserve(tcpPorts)));
     }
 
     /** Blocks these TCP endpoints (IPv4 addresses with ports, on any host) for the containers of this node. */
     public void closeToContainers(Set<InetSocketAddress> endpoints) {
-        locked(() -> attempt(new ArrayList<>(), "endpoints closed to containers", () -> host.close(endpoints)));
+        locked(() -> tolerate("endpoints closed to containers", () -> host.close(endpoints)));
     }
 
     /** The TCP or UDP ports on which a container listens for others; empty if that is unknown. */

@@ -1,8 +1,10 @@
 package dev.muster.net;
 
+import dev.muster.api.NodeProblem;
 import dev.muster.net.lb.NftablesException;
 import dev.muster.net.link.KernelException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -13,13 +15,19 @@ final class Refusals {
     private Refusals() {}
 
     /** Runs one of several steps, and adds its failure to the problems. */
-    static void attempt(List<String> problems, String what, Runnable step) {
+    static void attempt(List<NodeProblem> problems, Part part, Runnable step) {
         try {
             step.run();
         } catch (KernelException | NftablesException | OverlayException | UncheckedIOException e) {
-            LOG.log(System.Logger.Level.WARNING, what, e);
-            problems.add(what + ": " + e.getMessage());
+            problems.add(part.failed(String.valueOf(e.getMessage())));
         }
+    }
+
+    /** Runs a step that is not retried, and logs its failure. */
+    static void tolerate(String what, Runnable step) {
+        var problems = new ArrayList<NodeProblem>();
+        attempt(problems, Part.of(what), step);
+        problems.forEach(problem -> LOG.log(System.Logger.Level.WARNING, problem.getMessage()));
     }
 
     /** @throws OverlayException in place of the body's exception */

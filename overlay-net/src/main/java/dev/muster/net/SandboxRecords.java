@@ -38,7 +38,7 @@ final class SandboxRecords {
                             continue;
                         }
                     } catch (IllegalArgumentException e) {
-                        LOG.log(System.Logger.Level.WARNING, "deleting unreadable " + file, e);
+                        LOG.log(System.Logger.Level.WARNING, "deleting unreadable " + file + ": " + e.getMessage());
                     }
                     Files.delete(file);
                 }

@@ -1,7 +1,9 @@
 package dev.muster.net;
 
 import static dev.muster.net.Refusals.attempt;
+import static dev.muster.net.Refusals.tolerate;
 
+import dev.muster.api.NodeProblem;
 import dev.muster.net.dns.DnsServer;
 import dev.muster.net.dns.HostResolvers;
 import dev.muster.net.dns.SandboxView;
@@ -63,7 +65,7 @@ final class Sandboxes {
         var pinned = pins.names();
         records.load().forEach((id, record) -> {
             if (pinned.contains(SandboxBuilder.PIN_PREFIX + id)) {
-                attempt(new ArrayList<>(), "the network of container " + id, () -> adopt(id, record));
+                tolerate("the network of container " + id, () -> adopt(id, record));
             } else {
                 forget(id);
             }
@@ -111,13 +113,13 @@ final class Sandboxes {
     }
 
     /** Tells the sandboxes about added and removed hosts. The first call rewrites all of their tables. */
-    void welcome(List<String> problems) {
+    void welcome(List<NodeProblem> problems) {
         var current = Optional.of(new Entries(
                 networks.entries(), networks.meshHasIpv6(), host.ipv6().active()));
         boolean news = !current.equals(entries);
         int before = problems.size();
         for (var record : reachable()) {
-            attempt(problems, "sandbox " + record.spec().id(), () -> {
+            attempt(problems, part(record), () -> {
                 if (inherited.contains(record.spec().id())) {
                     builder.rewrite(record);
                     inherited.remove(record.spec().id());
@@ -131,9 +133,14 @@ final class Sandboxes {
         entries = problems.size() == before ? current : Optional.empty();
     }
 
+    /** Whether the last {@link #welcome} reached all sandboxes. */
+    boolean welcomed() {
+        return entries.isPresent();
+    }
+
     /** A container that cannot have IPv6 still serves over IPv4. */
     private void answerIpv6(SandboxRecord record) {
-        attempt(new ArrayList<>(), "IPv6 for container " + record.spec().id(), () -> builder.answerIpv6(record));
+        tolerate("IPv6 for container " + record.spec().id(), () -> builder.answerIpv6(record));
     }
 
     List<Caretaker.Duty> duties() {
@@ -141,11 +148,14 @@ final class Sandboxes {
         for (var record : reachable()) {
             var id = record.spec().id();
             duties.add(new Caretaker.Duty(
-                    "links of container " + id,
-                    () -> mend(record),
-                    why -> losses.add(id, "its network cannot be mended: " + why)));
+                    part(record), () -> mend(record), why -> losses.add(id, "its network cannot be mended: " + why)));
         }
         return duties;
+    }
+
+    private static Part part(SandboxRecord record) {
+        return Part.ofContainer(
+                "links of container " + record.spec().id(), record.spec().id());
     }
 
     private boolean mend(SandboxRecord record) {

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.NodeProblem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +25,13 @@ final class CaretakerTest {
         }
     };
 
-    private final Caretaker caretaker = new Caretaker(busy, () -> now, List::of);
+    private final Problems problems = new Problems();
+    private final Caretaker caretaker = new Caretaker(busy, () -> now, List::of, problems);
 
     /** Otherwise a node that starts many containers would not be checked for hours. */
     @Test
     void waitingForContainersThatStartIsNoWork() {
-        var duty = new Caretaker.Duty("links", () -> {
+        var duty = new Caretaker.Duty(Part.of("links"), () -> {
             now += 1000;
             return false;
         });
@@ -41,7 +43,7 @@ final class CaretakerTest {
     void whatStaysHopelessIsSaidAgain() {
         var said = new ArrayList<String>();
         var duty = new Caretaker.Duty(
-                "links",
+                Part.of("links"),
                 () -> {
                     throw new IllegalStateException("no such device");
                 },
@@ -50,6 +52,21 @@ final class CaretakerTest {
             caretaker.perform(List.of(duty));
         }
         assertThat(said).containsExactly("no such device", "no such device");
+    }
+
+    @Test
+    void aFailedRepairIsAProblemUntilARoundSucceeds() {
+        var links = Part.ofContainer("links", "t1");
+        caretaker.perform(List.of(new Caretaker.Duty(links, () -> {
+            throw new IllegalStateException("no such device");
+        })));
+        assertThat(problems.all())
+                .containsExactly(NodeProblem.newBuilder()
+                        .setMessage("links: no such device")
+                        .setTaskId("t1")
+                        .build());
+        caretaker.perform(List.of(new Caretaker.Duty(links, () -> true)));
+        assertThat(problems.all()).isEmpty();
     }
 
     @ParameterizedTest

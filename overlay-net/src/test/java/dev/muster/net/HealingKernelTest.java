@@ -165,6 +165,23 @@ final class HealingKernelTest {
         }
     }
 
+    @Test
+    void aNetworkThatCannotBeAppliedIsAProblemUntilItIsInForce() {
+        var overlay = cluster.overlays.get("a");
+        Lab.shell(host, "ip link add taken type vxlan id 5000 dstport 4789");
+        cluster.tables.change("front", network -> network.setVni(5000));
+        assertThatThrownBy(() -> overlay.program(cluster.tables.of("a"))).isInstanceOf(OverlayException.class);
+        assertThat(overlay.problems()).isNotEmpty().allSatisfy(problem -> {
+            assertThat(problem.getMessage()).startsWith("network front-name: ");
+            assertThat(problem.getNetworkIdsList()).containsExactly("front");
+        });
+
+        Lab.delete(host, "taken");
+
+        Traffic.until("it has healed by itself", () -> overlay.problems().isEmpty());
+        assertThat(Traffic.ask(inner, "10.0.1.11", 8080)).isEqualTo("web1 10.0.1.20");
+    }
+
     /** A daemon reserves its ports while it takes up its part in the cluster: it must not fail for that. */
     @Test
     void portsAreReservedLaterWhereTheKernelRefuses() {

@@ -173,6 +173,9 @@ final class PortsKernelTest {
             assertThat(Traffic.ask(cluster.hosts.get("a"), "10.88.0.1", 2377)).startsWith("the daemon");
             assertThat(Traffic.ask(web1, "10.0.1.12", 8080)).startsWith("web2");
         }
+        assertThat(cluster.overlays.get("a").problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.getMessage()).startsWith("port 2377/tcp: it is not served"));
         cluster.overlays.get("a").reserve(Set.of());
         assertThat(Traffic.ask(cluster.client, "10.88.0.1", 2377)).startsWith("web");
         cluster.overlays.get("a").reserve(Set.of(2377));

@@ -317,4 +317,21 @@ class SwarmAndNodeTest {
         assertThat(joined.err()).as("what cannot be told is no failure").isEmpty();
         assertThat(joined.status()).isZero();
     }
+
+    @Test
+    void theListOfNodesHasAColumnForProblemsWhileThereAreAny() {
+        daemon.on(NodeCalls.nodeInfo(), message("node_id: \"n1\"", NodeInfoResponse.class));
+        String nodes = """
+            nodes { id: "n1" status { state: NODE_READY } description { hostname: "a" } }
+            nodes { id: "n2" status { state: STATE } description {
+              hostname: "b" problems { message: "network back: no tunnel" } problems { message: "another" } } }
+            """;
+        daemon.on(ControlCalls.listNodes(), message(nodes.replace("STATE", "NODE_READY"), ListNodesResponse.class));
+        assertThat(Run.of(daemon, "node ls").out())
+                .contains("   PROBLEMS\n")
+                .endsWith("   network back: no tunnel (and 1 more: see node inspect)\n");
+
+        daemon.on(ControlCalls.listNodes(), message(nodes.replace("STATE", "NODE_DOWN"), ListNodesResponse.class));
+        assertThat(Run.of(daemon, "node ls").out()).doesNotContain("PROBLEMS");
+    }
 }

@@ -5,6 +5,7 @@ import dev.muster.api.GetTaskResponse;
 import dev.muster.api.Ids;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
+import dev.muster.api.NodeProblems;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -13,6 +14,7 @@ import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,7 +42,7 @@ public final class Tasks {
         var state = transactions.read();
         var task = Lookup.task(state, request.getId());
         return GetTaskResponse.newBuilder()
-                .setTask(task)
+                .setTask(shown(state, task))
                 .setRevision(Redaction.shown(state.revision(task)))
                 .build();
     }
@@ -61,11 +63,27 @@ public final class Tasks {
                         : state.tasks().values();
         for (var task : candidates) {
             if ((!filters.has("node") || nodes.contains(task.getNodeId())) && matches(filters, state, task)) {
-                response.addTasks(task);
+                response.addTasks(shown(state, task));
                 revisions.computeIfAbsent(Ids.revision(task), id -> Redaction.shown(state.revision(task)));
             }
         }
         return response.putAllRevisions(revisions).build();
+    }
+
+    /** The task with the problems of its node in its error, where all clients show them. */
+    private static Task shown(ClusterState state, Task task) {
+        var problems = state.node(task.getNodeId())
+                .filter(node -> node.getDescription().getProblemsCount() > 0)
+                .map(node -> NodeProblems.of(node, task))
+                .orElse(List.of());
+        if (problems.isEmpty()) {
+            return task;
+        }
+        var own = task.getStatus().getErr();
+        var err = (own.isEmpty() ? "" : own + "; ") + String.join("; ", problems);
+        return task.toBuilder()
+                .setStatus(task.getStatus().toBuilder().setErr(err))
+                .build();
     }
 
     /** Uses an index: a cluster may have a hundred thousand tasks, but a node only a few. */

@@ -14,6 +14,7 @@ import dev.muster.api.Meta;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.RootCa;
 import dev.muster.api.Secret;
@@ -188,6 +189,11 @@ public final class ObjectJson {
                 .some("OpenedFirewalls", description.getNetwork().getOpenedFirewallsList())
                 .some("Encryption", description.getNetwork().getEncryption())
                 .some("SilentHosts", description.getNetwork().getSilentHostsList())
+                .some(
+                        "Problems",
+                        description.getProblemsList().stream()
+                                .map(NodeProblem::getMessage)
+                                .toList())
                 .put("Platform", SharedForms.PLATFORM.write(description.getPlatform()))
                 .put("Resources", SharedForms.RESOURCES.write(description.getResources()))
                 .put(

@@ -3,6 +3,7 @@ package dev.muster.manager.metrics;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.TaskState;
@@ -24,6 +25,7 @@ public final class ClusterFigures {
         var nodes = to.gauge("muster_nodes", "Nodes", "role", "availability", "state");
         state.nodes().values().forEach(node -> nodes.add(1, role(node), availability(node), state(node)));
         addSilence(state, to);
+        addProblems(state, to);
         addTasks(state, to);
         var networks = OwnLabels.of(state.networks().values(), Network::getId, Network::getMeta);
         state.networks().values().stream()
@@ -39,6 +41,16 @@ public final class ClusterFigures {
             int count = node.getDescription().getNetwork().getSilentHostsCount();
             if (count > 0 && node.getStatus().getState() == NodeState.NODE_READY) {
                 silent.add(count, node.getDescription().getHostname());
+            }
+        }
+    }
+
+    private static void addProblems(ClusterState state, Families to) {
+        var problems = to.gauge("muster_node_problems", "Things that a node was given and cannot apply", "node");
+        for (var node : state.nodes().values()) {
+            int count = NodeProblems.of(node).size();
+            if (count > 0) {
+                problems.add(count, node.getDescription().getHostname());
             }
         }
     }

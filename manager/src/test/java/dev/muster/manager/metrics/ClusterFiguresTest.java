@@ -73,6 +73,21 @@ class ClusterFiguresTest {
     }
 
     @Test
+    void countsTheProblemsOfNodes() {
+        var troubled = node("w1", NodeRole.ROLE_WORKER, NodeState.NODE_READY).toBuilder();
+        troubled.getDescriptionBuilder()
+                .setHostname("larch")
+                .addProblemsBuilder()
+                .setMessage("no tunnel");
+        var state = new ClusterStateBuilder()
+                .put(node("m", NodeRole.ROLE_MANAGER, NodeState.NODE_READY))
+                .put(troubled.build());
+
+        assertThat(Scraped.lines(figures(state.build()), "muster_node_problems"))
+                .containsExactly("muster_node_problems{node=\"larch\"} 1.0");
+    }
+
+    @Test
     void countsNodesTasksAndReplicas() {
         var updated = service("web", "shop", 3).toBuilder();
         updated.getUpdateStatusBuilder().setState(UpdateStatus.State.ROLLBACK_PAUSED);

@@ -82,7 +82,9 @@ final class WrittenTable<S> implements AutoCloseable {
             try {
                 nftables.run(changes.get());
             } catch (NftablesException e) {
-                LOG.log(System.Logger.Level.WARNING, "table " + name + " was changed unexpectedly; rewriting it", e);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "table " + name + " was changed unexpectedly; rewriting it: " + e.getMessage());
                 anew(next);
             }
         }

@@ -140,7 +140,9 @@ public final class Agent implements AutoCloseable {
                     execs,
                     node.networks().wishes(),
                     node.journal(),
-                    description,
+                    () -> description.get().toBuilder()
+                            .addAllProblems(applier.problems())
+                            .build(),
                     usage,
                     this::resend,
                     node.nanoClock(),

@@ -2,8 +2,11 @@ package dev.muster.worker.agent;
 
 import dev.muster.api.Driver;
 import dev.muster.api.Generation;
+import dev.muster.api.NodeProblem;
+import dev.muster.net.OverlayException;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.task.AssignedTask;
+import dev.muster.worker.task.Setback;
 import dev.muster.worker.task.TaskFailure;
 import dev.muster.worker.task.TaskNetworks;
 import dev.muster.worker.task.TaskRoster;
@@ -12,11 +15,13 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class AssignmentApplier implements AutoCloseable {
     private static final Logger LOG = System.getLogger(AssignmentApplier.class.getName());
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+    private static final int MAX_PROBLEMS = 20;
+    private static final int MAX_PROBLEM_LENGTH = 500;
 
     /** The address and port that the overlay networks use. */
     record NetworkSettings(String underlayAddress, int vxlanPort) {}
@@ -49,6 +56,8 @@ final class AssignmentApplier implements AutoCloseable {
     private final TaskNetworks networks;
     private final NetworkFactory factory;
     private final Runnable tasksChanged;
+    private final Setback setback =
+            new Setback(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
@@ -74,7 +83,6 @@ final class AssignmentApplier implements AutoCloseable {
     private Optional<NetworkSettings> openSettings = Optional.empty();
     private boolean programDue = true;
     private boolean cleanUpDue;
-    private String lastComplaint = "";
 
     AssignmentApplier(
             Journal journal, TaskRoster roster, TaskNetworks networks, NetworkFactory factory, Runnable tasksChanged) {
@@ -227,7 +235,7 @@ final class AssignmentApplier implements AutoCloseable {
             if (cleanUpDue) {
                 cleanUpDue = !roster.removeStrangers().isEmpty();
             }
-            lastComplaint = "";
+            setback.clear();
             return !cleanUpDue;
         } catch (RuntimeException e) {
             complain(e);
@@ -314,11 +322,29 @@ final class AssignmentApplier implements AutoCloseable {
     }
 
     private void complain(RuntimeException failure) {
-        var complaint = String.valueOf(failure.getMessage());
-        if (!complaint.equals(lastComplaint)) {
-            lastComplaint = complaint;
-            LOG.log(Level.WARNING, "assignments are not in force yet, trying again: " + complaint);
+        if (failure instanceof OverlayException && !networks.problems().isEmpty()) {
+            // The network says more exactly what has failed.
+            setback.clear();
+        } else {
+            setback.report(String.valueOf(failure.getMessage()));
         }
+    }
+
+    /** What this node cannot apply at the moment, within the size that managers keep. Any thread. */
+    List<NodeProblem> problems() {
+        return Stream.of(setback.problem().stream().toList(), networks.problems(), roster.problems())
+                .flatMap(List::stream)
+                .limit(MAX_PROBLEMS)
+                .map(problem -> problem.toBuilder()
+                        .setMessage(shortened(problem.getMessage()))
+                        .build())
+                .toList();
+    }
+
+    /** One line: errors of nftables quote the command that has failed. */
+    private static String shortened(String message) {
+        var line = message.strip().replaceAll("\\s+", " ");
+        return line.length() <= MAX_PROBLEM_LENGTH ? line : line.substring(0, MAX_PROBLEM_LENGTH) + "…";
     }
 
     @Override

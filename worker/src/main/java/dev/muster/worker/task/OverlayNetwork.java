@@ -1,6 +1,7 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.Overlay;
 import dev.muster.net.OverlayTables;
@@ -8,6 +9,7 @@ import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -77,5 +79,10 @@ public record OverlayNetwork(Overlay overlay) implements SandboxNetwork {
     @Override
     public NodeNetwork describe() {
         return overlay.describe();
+    }
+
+    @Override
+    public List<NodeProblem> problems() {
+        return overlay.problems();
     }
 }

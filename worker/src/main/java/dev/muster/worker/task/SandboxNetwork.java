@@ -1,12 +1,14 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -39,6 +41,9 @@ public interface SandboxNetwork extends AutoCloseable {
 
     /** The network's description for managers and users. */
     NodeNetwork describe();
+
+    /** What is not in force at the moment. The log has named each problem. */
+    List<NodeProblem> problems();
 
     /** The TCP or UDP ports on which a container listens for others; empty if that is unknown. */
     Optional<Set<Integer>> openPorts(String id, PortProtocol protocol);

@@ -1,6 +1,7 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
@@ -40,6 +41,7 @@ final class TaskController {
     private final Teardown teardown;
     private final ExitWatch exitWatch;
     private final PortWatch portWatch;
+    private final Setback setback;
     private final Thread thread;
 
     /** Written only by the controller's thread; other threads may read it. */
@@ -50,7 +52,6 @@ final class TaskController {
     private ContainerSpec spec;
 
     private Optional<Long> failingSinceNanos = Optional.empty();
-    private String lastComplaint = "";
 
     /** 0 if an earlier process started the container, or if its start time is already recorded. */
     private long startedNanos;
@@ -62,6 +63,7 @@ final class TaskController {
         this.taskId = assigned.id();
         this.containerId = TaskNames.containerId(taskId);
         this.teardown = new Teardown(node, taskId);
+        this.setback = Setback.ofTask(taskId);
         this.spec = assigned.container();
         this.exitWatch = new ExitWatch(node.runtime(), containerId, ledger::ended);
         this.portWatch = new PortWatch(node, ledger);
@@ -122,6 +124,7 @@ final class TaskController {
                 }
                 try {
                     perform(step.get());
+                    setback.clear();
                     failingSinceNanos = Optional.empty();
                     if (step.get() instanceof TaskStep.Erase) {
                         listener.erased(taskId);
@@ -145,9 +148,10 @@ final class TaskController {
         while (!ledger.closed()) {
             try {
                 observe();
+                setback.clear();
                 return true;
             } catch (RuntimeException e) {
-                complain("finding its container", e);
+                setback.report("finding its container: " + e.getMessage());
                 ledger.pause(RETRY_PAUSE);
             }
         }
@@ -350,11 +354,13 @@ final class TaskController {
         boolean patient = patience.isPositive();
         boolean decisive = step instanceof TaskStep.Prepare || step instanceof TaskStep.Start;
         var message = String.valueOf(failure.getMessage());
-        complain(step.getClass().getSimpleName(), thrown);
+        var complaint = step.getClass().getSimpleName() + ": " + thrown.getMessage();
         if (!decisive) {
+            setback.report(complaint);
             ledger.pause(RETRY_PAUSE);
             return;
         }
+        setback.log(complaint);
         var before = ledger.status();
         if (!(failure.temporary() && patient)) {
             failingSinceNanos = Optional.empty();
@@ -377,12 +383,8 @@ final class TaskController {
         return wanted.compareTo(patience) < 0 ? wanted : patience;
     }
 
-    /** Logs once per reason, not once per attempt. */
-    private void complain(String what, RuntimeException failure) {
-        var complaint = what + ": " + failure.getMessage();
-        if (!complaint.equals(lastComplaint)) {
-            lastComplaint = complaint;
-            LOG.log(Level.WARNING, "task " + taskId + ": " + complaint);
-        }
+    /** A failure that the task's status does not show, and that is being retried. */
+    Optional<NodeProblem> problem() {
+        return setback.problem();
     }
 }

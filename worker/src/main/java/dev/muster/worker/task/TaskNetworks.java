@@ -4,6 +4,7 @@ import dev.muster.api.ContainerAttachment;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.Sandbox;
@@ -300,5 +301,10 @@ public final class TaskNetworks {
     /** The network's description for managers and users. */
     public NodeNetwork describe() {
         return current().map(SandboxNetwork::describe).orElse(NodeNetwork.getDefaultInstance());
+    }
+
+    /** What the network cannot apply at the moment. */
+    public List<NodeProblem> problems() {
+        return current().map(SandboxNetwork::problems).orElse(List.of());
     }
 }

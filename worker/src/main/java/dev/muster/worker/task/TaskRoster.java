@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Ids;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
  * All tasks of this node, each with its controller. Assignments come from one thread; everything else from any.
@@ -45,6 +47,8 @@ public final class TaskRoster implements AutoCloseable {
     /** The tasks that were assigned again while they were being erased. */
     private final Map<String, AssignedTask> afterwards = new HashMap<>();
 
+    private final Setback leftovers =
+            new Setback(NodeProblem.newBuilder().setMessage("could not remove what is left of a task"));
     private boolean closed;
 
     /** Loads the statuses from the journal. */
@@ -227,6 +231,13 @@ public final class TaskRoster implements AutoCloseable {
         return controller(taskId).map(TaskController::status);
     }
 
+    /** What cannot be done for tasks at the moment, and is being retried. */
+    public List<NodeProblem> problems() {
+        return Stream.concat(snapshot().stream().map(TaskController::problem), Stream.of(leftovers.problem()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
     private List<TaskController> snapshot() {
         lock.lock();
         try {
@@ -252,14 +263,19 @@ public final class TaskRoster implements AutoCloseable {
         strangers.removeAll(ids());
         var left = new TreeSet<String>();
         for (var stranger : strangers) {
-            LOG.log(Level.INFO, "task {0} is not known any more: removing what is left of it", stranger);
             try {
                 var spec = node.directories().spec(stranger);
                 new Teardown(node, stranger).erase(spec.orElse(ContainerSpec.getDefaultInstance()));
+                LOG.log(Level.INFO, "task {0} is not known any more: removed what was left of it", stranger);
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "could not remove what is left of task " + stranger + ": " + e.getMessage());
+                if (left.isEmpty()) {
+                    leftovers.report(stranger + ": " + e.getMessage());
+                }
                 left.add(stranger);
             }
+        }
+        if (left.isEmpty()) {
+            leftovers.clear();
         }
         return left;
     }

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateTaskStatusRequest;
@@ -29,6 +30,7 @@ import dev.muster.worker.task.TaskLab;
 import dev.muster.worker.task.TaskNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,7 +129,9 @@ class AgentTest {
                 .build());
         awaitState(manager, 1, TASK_RUNNING);
         assertThat(manager.acknowledged).isEmpty();
+        await("reported", () -> problems(manager).equals(List.of("assignments are not in force yet: nft is away")));
         node.lab.network.refuse(Optional.empty());
+        await("cleared", () -> problems(manager).isEmpty());
 
         await("acknowledged", () -> manager.acknowledged.contains(generation(1, 1)));
         assertThat(node.lab.network.programmed().getLast().networks()).containsOnlyKeys("net1");
@@ -266,5 +270,13 @@ class AgentTest {
         await("released", () -> node.lab.runtime.calls().stream().anyMatch(call -> call.startsWith("delete")));
         assertThat(node.lab.runtime.calls()).noneMatch(call -> call.startsWith("create"));
         assertThat(manager.statuses).isEmpty();
+    }
+
+    private static List<String> problems(FakeManager manager) {
+        return manager.descriptions.isEmpty()
+                ? List.of()
+                : manager.descriptions.getLast().getDescription().getProblemsList().stream()
+                        .map(NodeProblem::getMessage)
+                        .toList();
     }
 }

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -44,6 +46,7 @@ public final class FakeRuntime implements ContainerRuntime {
     private final Condition changed;
     private final Map<String, Container> containers;
     private final Map<String, RuntimeFailure> failures = new TreeMap<>();
+    private final Set<String> lasting = ConcurrentHashMap.newKeySet();
     private final List<String> calls = new ArrayList<>();
     private final List<FakeCommand> begunCommands = new ArrayList<>();
     private Commands commands = (id, plan) -> FakeProgram.run(plan);
@@ -74,6 +77,17 @@ public final class FakeRuntime implements ContainerRuntime {
     /** The next call of that name (create, start, kill, delete, exec) fails. */
     public void failNext(String operation, RuntimeFailure failure) {
         locked(() -> failures.put(operation, failure));
+    }
+
+    /** All calls of that name fail until {@link #heal}. */
+    public void failAll(String operation, RuntimeFailure failure) {
+        lasting.add(operation);
+        failNext(operation, failure);
+    }
+
+    public void heal(String operation) {
+        locked(() -> failures.remove(operation));
+        lasting.remove(operation);
     }
 
     public void answerCommands(Commands answer) {
@@ -108,7 +122,7 @@ public final class FakeRuntime implements ContainerRuntime {
 
     private void record(String operation, String call) {
         calls.add(call);
-        RuntimeFailure failure = failures.remove(operation);
+        RuntimeFailure failure = lasting.contains(operation) ? failures.get(operation) : failures.remove(operation);
         if (failure != null) {
             throw failure;
         }

@@ -1,6 +1,7 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.NodeNetwork;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayException;
 import dev.muster.net.OverlayTables;
@@ -133,5 +134,10 @@ public final class FakeNetwork implements SandboxNetwork {
     @Override
     public NodeNetwork describe() {
         return NodeNetwork.getDefaultInstance();
+    }
+
+    @Override
+    public List<NodeProblem> problems() {
+        return List.of();
     }
 }

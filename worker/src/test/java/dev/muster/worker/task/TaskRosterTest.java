@@ -215,6 +215,22 @@ class TaskRosterTest {
     }
 
     @Test
+    void aContainerThatCannotBeRemovedIsAProblemOfTheNodeUntilItIsGone() {
+        var task = task(1, TASK_RUNNING, container().build());
+        roster.assign(task);
+        awaitState(1, TASK_RUNNING);
+        lab.runtime.failAll("delete", new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "device busy"));
+
+        roster.assign(desired(task, TASK_SHUTDOWN));
+
+        await("reported", () -> !roster.problems().isEmpty());
+        assertThat(roster.problems().getFirst().getTaskId()).isEqualTo(id(1));
+        assertThat(roster.problems().getFirst().getMessage()).endsWith("device busy");
+        lab.runtime.heal("delete");
+        await("cleared", () -> roster.problems().isEmpty());
+    }
+
+    @Test
     void breaksOffAPullWhenTheTaskIsToStop() throws Exception {
         var task = task(1, TASK_RUNNING, container().setImage("x/hangs:1").build());
         roster.assign(task);

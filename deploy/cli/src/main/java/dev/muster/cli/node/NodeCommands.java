@@ -6,6 +6,7 @@ import dev.muster.api.GetClusterRequest;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
+import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
@@ -120,14 +121,30 @@ public final class NodeCommands {
         // The nodes' TLS status needs an additional call.
         boolean asked = format.contains("TLSStatus") || format.contains("json");
         Function<Node, String> tls = asked ? root(invocation)::status : _ -> "";
+        if (!format.isEmpty() && !format.equals("table")) {
+            LISTING.print(
+                    invocation.console(),
+                    format,
+                    nodes.stream().map(node -> row(node, self, tls.apply(node))).toList());
+            return 0;
+        }
+        boolean problems =
+                nodes.stream().anyMatch(node -> !NodeProblems.of(node).isEmpty());
         LISTING.print(
                 invocation.console(),
-                format.isEmpty() || format.equals("table") ? TABLE : format,
-                nodes.stream().map(node -> row(node, self, tls.apply(node))).toList());
-        if (format.isEmpty() || format.equals("table")) {
-            SilentManagers.warn(invocation, SilentManagers.among(nodes));
-        }
+                problems ? TABLE + "\t{{.Problems}}" : TABLE,
+                nodes.stream()
+                        .map(node -> row(node, self, "").with("Problems", problems(node)))
+                        .toList());
+        SilentManagers.warn(invocation, SilentManagers.among(nodes));
         return 0;
+    }
+
+    private static String problems(Node node) {
+        List<String> all = NodeProblems.of(node);
+        return all.size() > 1
+                ? all.getFirst() + " (and " + (all.size() - 1) + " more: see node inspect)"
+                : String.join("", all);
     }
 
     private static DesiredRoot root(Invocation invocation) {

@@ -2,6 +2,7 @@ package dev.muster.cli.node;
 
 import com.google.protobuf.Timestamp;
 import dev.muster.api.Node;
+import dev.muster.api.NodeProblems;
 import dev.muster.api.Plugin;
 import dev.muster.api.Reachability;
 import dev.muster.cli.output.Bytes;
@@ -29,6 +30,7 @@ final class NodePretty {
         out.line("Joined at", RelativeTime.stamp(joined));
         out.section("Status").line("State", Words.state(node.getStatus().getState()));
         out.lineIf("Message", node.getStatus().getMessage());
+        NodeProblems.of(node).forEach(problem -> out.line("Problem", problem));
         out.line("Availability", Words.availability(node.getSpec().getAvailability()));
         out.lineIf("Address", node.getStatus().getAddress()).end();
         if (node.hasManagerStatus()) {

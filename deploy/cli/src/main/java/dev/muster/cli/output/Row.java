@@ -22,6 +22,12 @@ public record Row(Map<String, Object> values, Map<String, String> labels) implem
         return new Row(values, Map.of());
     }
 
+    public Row with(String field, Object value) {
+        Map<String, Object> more = new LinkedHashMap<>(values);
+        more.put(field, value);
+        return new Row(more, labels);
+    }
+
     public Row withLabels(Map<String, String> more) {
         return new Row(values, more);
     }
