@@ -115,6 +115,10 @@ public record NodeView(
         String name = node.getDescription().getHostname();
         boolean trouble = Nodes.mark(node).isTrouble();
         String there = Words.count(tasks, "task is", "tasks are") + " there.";
+        String problems = Nodes.problems(node);
+        if (!problems.isEmpty()) {
+            return new Say(Mark.WARN, name + " " + Nodes.FAILING + ".", problems + " " + there, name);
+        }
         return new Say(
                 Nodes.mark(node),
                 name + " is " + Nodes.says(node)

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
+import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.settings.ClusterSettings;
@@ -18,7 +19,22 @@ final class Nodes {
      */
     private static final int LAST_PART = 10;
 
+    static final String FAILING = "cannot apply what it was given";
+
     private Nodes() {}
+
+    /** The connected nodes that report problems. */
+    static List<Node> failing(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> !NodeProblems.of(node).isEmpty())
+                .toList();
+    }
+
+    /** The node's problems as sentences. */
+    static String problems(Node node) {
+        return String.join(
+                " ", NodeProblems.of(node).stream().map(Words::sentence).toList());
+    }
 
     static Mark mark(Node node) {
         return switch (node.getStatus().getState()) {

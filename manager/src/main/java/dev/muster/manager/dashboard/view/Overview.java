@@ -120,6 +120,15 @@ public record Overview(
         } else {
             down.forEach(node -> problems.add(down(node, now)));
         }
+        for (Node node : Nodes.failing(state)) {
+            problems.add(new Problem(
+                    new Age(Timestamps.instant(node.getMeta().getUpdatedAt()), now),
+                    Mark.WARN,
+                    node.getDescription().getHostname(),
+                    "/nodes/" + node.getId(),
+                    Nodes.FAILING,
+                    Nodes.problems(node)));
+        }
         for (Node node : silentManagers(state)) {
             problems.add(new Problem(
                     new Age(Timestamps.instant(node.getMeta().getUpdatedAt()), now),

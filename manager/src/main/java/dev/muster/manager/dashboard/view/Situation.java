@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param down names of the nodes with problems
  * @param silent names of other managers that do not answer
  * @param shared a label that these nodes have in common
+ * @param failing names of the nodes that cannot apply what they were given
  * @param lacking services with fewer tasks than desired
  * @param unwell names of other services that need attention
  * @param unsettled the summary of services that are neither healthy nor in trouble
@@ -27,6 +28,7 @@ public record Situation(
         List<String> down,
         List<String> silent,
         Optional<SharedLabel> shared,
+        List<String> failing,
         List<Lacking> lacking,
         List<String> unwell,
         int services,
@@ -56,6 +58,9 @@ public record Situation(
                         .map(node -> node.getDescription().getHostname())
                         .toList(),
                 SharedLabel.of(down, state.nodes().values()),
+                Nodes.failing(state).stream()
+                        .map(node -> node.getDescription().getHostname())
+                        .toList(),
                 troubled.stream()
                         .filter(Situation::lacks)
                         .map(one -> new Lacking(one.name(), one.running(), one.desired()))
@@ -86,7 +91,7 @@ public record Situation(
 
     /** The summary at the top of the page. */
     public Say say() {
-        int problems = down.size() + silent.size() + lacking.size() + unwell.size();
+        int problems = down.size() + silent.size() + failing.size() + lacking.size() + unwell.size();
         if (problems == 0) {
             return well();
         }
@@ -99,6 +104,12 @@ public record Situation(
                     silent.size() == 1
                             ? (parts.isEmpty() ? "The" : "the") + " manager " + silent.getFirst() + " does not answer"
                             : silent.size() + " managers do not answer");
+        }
+        if (!failing.isEmpty()) {
+            parts.add(
+                    failing.size() == 1
+                            ? failing.getFirst() + " " + Nodes.FAILING
+                            : failing.size() + " nodes cannot apply what they were given");
         }
         String others = servicesSay(problems);
         // A sentence that names the shared label is already long enough.
@@ -150,7 +161,7 @@ public record Situation(
     }
 
     private String portsSay() {
-        if (!publishes) {
+        if (!publishes || (unserved.isEmpty() && !failing.isEmpty())) {
             return "";
         }
         return unserved.isEmpty()

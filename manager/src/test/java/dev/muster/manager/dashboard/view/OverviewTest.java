@@ -44,6 +44,22 @@ class OverviewTest {
     }
 
     @Test
+    void aNodeThatCannotApplyANetworkIsAProblem() {
+        cluster.nodes(2);
+        cluster.node("node2", node -> {
+            node.getDescriptionBuilder().addProblemsBuilder().setMessage("network back: no tunnel");
+            return node;
+        });
+
+        var overview = Overview.of(moment(), Query.NONE);
+
+        assertThat(overview.say().sentence()).isEqualTo("node2 cannot apply what it was given.");
+        assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
+        assertThat(NodeView.of(moment(), "node2", false).orElseThrow().say().more())
+                .startsWith("Network back: no tunnel.");
+    }
+
+    @Test
     void whatOnlyOneNodeCanRunIsKnownBeforeItFails() {
         cluster.nodes(3);
         cluster.create(Specs.replicated("web", 2));
