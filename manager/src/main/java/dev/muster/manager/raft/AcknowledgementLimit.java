@@ -12,7 +12,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
  * Limits a follower's acknowledgements to what is on its disk. Ratis acknowledges an entry immediately if it arrives a
- * second time on a new stream, even while the first copy waits for its sync. The leader asks again for the rest: see
+ * second time on a new stream, even while the first copy waits for its sync, or for the truncation of
+ * the entries that it replaces. The leader asks again for the rest: see
  * {@link RepeatingAppender}. Any thread.
  *
  * @param member the state machine of the member that answers
@@ -34,7 +35,9 @@ record AcknowledgementLimit(BaseStateMachine member) implements ServerIntercepto
     }
 
     private AppendEntriesReplyProto limited(AppendEntriesReplyProto reply) {
-        long stored = storedIndex();
+        // In this order: when a truncation is no longer pending, the flush index has been lowered.
+        long kept = member.data() instanceof PendingTruncations pending ? pending.lastKept() : Long.MAX_VALUE;
+        long stored = Math.min(kept, storedIndex());
         return reply.getMatchIndex() <= stored
                 ? reply
                 : reply.toBuilder().setMatchIndex(stored).build();

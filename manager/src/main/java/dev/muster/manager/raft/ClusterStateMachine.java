@@ -10,6 +10,8 @@ import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Touched;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
@@ -44,16 +46,19 @@ final class ClusterStateMachine extends BaseStateMachine {
     private final LeadershipWatch leadership;
     private final Consumer<Throwable> failed;
     private final SnapshotStorage storage;
+    private final Path group;
     private final KeptMembers members;
     private final SnapshotTaker snapshots;
     private final Duration patience;
     private final RaftMeters meters;
     private final AppliedIndex appliedIndex = new AppliedIndex();
     private final LogParts parts = new LogParts();
+    private final PendingTruncations truncations = new PendingTruncations();
 
     /**
      *
      * @param storage this member's snapshots
+     * @param group the group's directory
      * @param patience how long to wait for followers that are behind: see {@link RaftTimings}
      * @param failed called when this member cannot continue
      */
@@ -62,7 +67,7 @@ final class ClusterStateMachine extends BaseStateMachine {
             KeyRing keys,
             LeadershipWatch leadership,
             SnapshotStorage storage,
-            KeptMembers members,
+            Path group,
             SnapshotTaker snapshots,
             Duration patience,
             RaftMeters meters,
@@ -72,7 +77,8 @@ final class ClusterStateMachine extends BaseStateMachine {
         this.leadership = leadership;
         this.storage = storage;
         this.failed = failed;
-        this.members = members;
+        this.group = group;
+        this.members = new KeptMembers(group);
         this.snapshots = snapshots;
         this.patience = patience;
         this.meters = meters;
@@ -84,6 +90,11 @@ final class ClusterStateMachine extends BaseStateMachine {
 
     AppliedIndex appliedIndex() {
         return appliedIndex;
+    }
+
+    @Override
+    public PendingTruncations data() {
+        return truncations;
     }
 
     @Override
@@ -101,7 +112,14 @@ final class ClusterStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         // A snapshot from the leader is about to replace everything here, including local snapshots.
+        try {
+            ReceivedSnapshots.sync(group);
+        } catch (IOException e) {
+            // Nothing is replaced, and the leader sends it again.
+            throw new UncheckedIOException(e);
+        }
         snapshots.cancel();
+        truncations.clear();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -217,8 +235,20 @@ final class ClusterStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
+        syncTerm();
         meters.leaderIs(newLeader.toString());
         leadership.changed();
+    }
+
+    /** Puts the term and this member's own vote on the disk, before it sends or acknowledges entries of that term. */
+    private void syncTerm() {
+        try {
+            GroupDirectories.sync(group);
+        } catch (IOException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                failed.accept(RaftException.forNow("cannot sync " + group + ": " + e.getMessage(), e));
+            }
+        }
     }
 
     @Override

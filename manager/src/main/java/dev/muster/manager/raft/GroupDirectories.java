@@ -48,6 +48,12 @@ final class GroupDirectories {
         return group.resolve("sm");
     }
 
+    /** Puts Ratis' renames on the disk: of term and vote, of the members, and of the directory of snapshots. */
+    static void sync(Path group) throws IOException {
+        PrivateFiles.sync(log(group));
+        PrivateFiles.sync(group);
+    }
+
     /** Whether there is a log that a member can go on with. */
     static boolean hasLog(Path directory, long epoch) {
         var log = storage(directory, epoch);

@@ -57,8 +57,9 @@ final class PrivateFiles {
         }
     }
 
-    private static void sync(Path directory) throws IOException {
-        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    /** Puts a file's content, or the names in a directory, on the disk. */
+    static void sync(Path path) throws IOException {
+        try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

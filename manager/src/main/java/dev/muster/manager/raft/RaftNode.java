@@ -54,6 +54,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private final EntryAppender appender;
     private final DiskRoom disk;
     private final RaftMeters meters;
+    private final ClosedMemberCheck closedCheck;
     private final boolean resumed;
     private volatile @Nullable ProposalQueue queue;
 
@@ -66,6 +67,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
             LeadershipWatch watch,
             DiskRoom disk,
             RaftMeters meters,
+            Consumer<Throwable> failed,
             boolean resumed,
             RandomGenerator random)
             throws IOException {
@@ -78,6 +80,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         this.watch = watch;
         this.disk = disk;
         this.meters = meters;
+        this.closedCheck = new ClosedMemberCheck(known, failed);
         this.resumed = resumed;
         this.calls = new RaftCalls(server, group, random);
         this.group = new GroupMembers(division, calls);
@@ -117,6 +120,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         var first = seed.isPresent() ? List.of(GroupMembers.peer(config.member(), config.advertise())) : initial;
         var group = RaftGroup.valueOf(GroupDirectories.groupId(config.clusterId(), config.epoch()), first);
         var storage = GroupDirectories.storage(config.directory(), config.epoch());
+        var directory = GroupDirectories.group(config.directory(), config.clusterId(), config.epoch());
         var watch = new LeadershipWatch();
         var disk = DiskRoom.of(config.directory());
         var snapshots = new SnapshotStorage(seed);
@@ -133,7 +137,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                     keys,
                     watch,
                     snapshots,
-                    new KeptMembers(GroupDirectories.group(config.directory(), config.clusterId(), config.epoch())),
+                    directory,
                     new SnapshotTaker(snapshots, keys.sealer(), config.snapshotEntries(), disk, meters),
                     config.timings().patience(),
                     meters,
@@ -143,11 +147,12 @@ public final class RaftNode implements Proposer, AutoCloseable {
                     .setGroup(group)
                     .setOption(exists ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
                     .setProperties(RaftSettings.properties(config, storage.toFile()))
-                    .setParameters(
-                            RaftSettings.parameters(config.tls(), config.member(), machine, new FormerManagers(states)))
+                    .setParameters(RaftSettings.parameters(
+                            config.tls(), config.member(), machine, directory, new FormerManagers(states)))
                     .setStateMachine(machine)
                     .build();
-            return new RaftNode(config, server, group.getGroupId(), states, keys, watch, disk, meters, exists, random);
+            return new RaftNode(
+                    config, server, group.getGroupId(), states, keys, watch, disk, meters, failed, exists, random);
         } catch (IOException | RuntimeException e) {
             stop(server);
             throw StartFailure.of(config, disk.explain(e));
@@ -166,7 +171,13 @@ public final class RaftNode implements Proposer, AutoCloseable {
             stop(server);
             throw StartFailure.of(config, disk.explain(e));
         }
-        watch.start(this::leadingTerm, proposals(), listener);
+        watch.start(
+                () -> {
+                    closedCheck.run();
+                    return leadingTerm();
+                },
+                proposals(),
+                listener);
         LOG.log(INFO, "Raft member {0} {1} on {2}", config.member(), resumed ? "goes on" : "starts", config.listen());
         return this;
     }

@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import dev.muster.pki.Barred;
 import dev.muster.pki.TlsContexts;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -81,15 +82,17 @@ final class RaftSettings {
 
     /**
      *
+     * @param group the group's directory
      * @param barred nodes that are no longer managers, whatever their certificate says: checked at each handshake, and
      *     for each message after it
      */
-    static Parameters parameters(TlsContexts tls, MemberId self, BaseStateMachine machine, Barred barred) {
+    static Parameters parameters(TlsContexts tls, MemberId self, BaseStateMachine machine, Path group, Barred barred) {
         var parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(barred), true));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, _) -> builder.intercept(new AcknowledgementLimit(machine))
+                        .intercept(new DurableAnswers(machine, group))
                         .intercept(new CallerCheck(barred, self))
                         // A peer that has no manager's certificate gets no further than the handshake, which must not
                         // take long.

@@ -116,7 +116,12 @@ public final class Rehearsal {
                 .setGroup(group)
                 .setOption(RaftStorage.StartupOption.FORMAT)
                 .setProperties(RaftSettings.properties(config, storage.toFile()))
-                .setParameters(RaftSettings.parameters(model.tls(), config.member(), machine, Barred.NONE))
+                .setParameters(RaftSettings.parameters(
+                        model.tls(),
+                        config.member(),
+                        machine,
+                        storage.resolve(GROUP.getUuid().toString()),
+                        Barred.NONE))
                 .setStateMachine(machine)
                 .build();
         server.start();

@@ -6,14 +6,10 @@ import dev.muster.manager.state.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.SizeInBytes;
 
 /**
@@ -61,6 +57,9 @@ public final class StateOnDisk {
     }
 
     private void loadSnapshot(Optional<Path> seed) throws IOException {
+        if (Files.isDirectory(group)) {
+            ReceivedSnapshots.repair(group);
+        }
         var snapshots = GroupDirectories.snapshots(group);
         var newest = Files.isDirectory(snapshots) ? SnapshotStorage.newestIn(snapshots) : Optional.<Path>empty();
         var file = newest.or(() -> seed);
@@ -77,7 +76,7 @@ public final class StateOnDisk {
             return;
         }
         LogTail.repair(log);
-        for (var segment : segments(log)) {
+        for (var segment : LogOnDisk.segments(log)) {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
@@ -86,20 +85,6 @@ public final class StateOnDisk {
                     null,
                     this::apply);
         }
-    }
-
-    private static List<LogSegmentPath> segments(Path log) throws IOException {
-        var segments = new ArrayList<LogSegmentPath>();
-        try (var files = Files.newDirectoryStream(log)) {
-            for (var file : files) {
-                var segment = LogSegmentPath.matchLogSegment(file);
-                if (segment != null) {
-                    segments.add(segment);
-                }
-            }
-        }
-        segments.sort(Comparator.comparing(LogSegmentPath::getStartEnd));
-        return segments;
     }
 
     private void apply(LogEntryProto logged) {

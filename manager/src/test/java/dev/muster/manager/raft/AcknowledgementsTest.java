@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.junit.jupiter.api.AfterEach;
@@ -45,15 +43,7 @@ class AcknowledgementsTest {
 
     /** The whole log of a leader for n2. Nothing is committed. */
     private static AppendEntriesRequestProto.Builder entries(long term, int last) {
-        var request =
-                RaftCaller.request("n2").setLeaderTerm(term).setLeaderCommit(-1).setInitializing(true);
-        for (int index = 0; index <= last; index++) {
-            request.addEntries(LogEntryProto.newBuilder()
-                    .setTerm(term)
-                    .setIndex(index)
-                    .setMetadataEntry(MetadataProto.getDefaultInstance()));
-        }
-        return request;
+        return RaftCaller.entries("n2", term, 0, last);
     }
 
     private static AppendEntriesReplyProto success(Appends appends) throws InterruptedException {

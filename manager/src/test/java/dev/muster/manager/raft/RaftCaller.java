@@ -8,6 +8,8 @@ import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -37,7 +39,19 @@ record RaftCaller(ManagedChannel connection) implements AutoCloseable {
                         .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString())));
     }
 
-    private static ByteString id(String node) {
+    /** A leader's request with the entries of its term from one index to another. Nothing is committed. */
+    static AppendEntriesRequestProto.Builder entries(String meant, long term, long from, long to) {
+        var request = request(meant).setLeaderTerm(term).setLeaderCommit(-1).setInitializing(true);
+        for (long index = from; index <= to; index++) {
+            request.addEntries(LogEntryProto.newBuilder()
+                    .setTerm(term)
+                    .setIndex(index)
+                    .setMetadataEntry(MetadataProto.getDefaultInstance()));
+        }
+        return request;
+    }
+
+    static ByteString id(String node) {
         return ByteString.copyFromUtf8(TestManagers.member(node).text());
     }
 

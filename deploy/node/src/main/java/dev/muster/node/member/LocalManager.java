@@ -47,6 +47,9 @@ final class LocalManager implements RoleKeeper.Manager, AutoCloseable {
     private volatile @Nullable ManagerNode node;
     private volatile @Nullable ManagerSuperseded superseded;
 
+    /** Why the manager has stopped by itself; empty once it runs again. */
+    private volatile String failure = "";
+
     /** The keys of the most recent manager: on a locked cluster, the files on disk are not enough to open the log. */
     private volatile @Nullable ManagerKeys held;
 
@@ -119,6 +122,10 @@ final class LocalManager implements RoleKeeper.Manager, AutoCloseable {
 
     Optional<ManagerNode> node() {
         return Optional.ofNullable(node);
+    }
+
+    String failure() {
+        return failure;
     }
 
     /** The keys of the current or most recent manager. */
@@ -265,6 +272,8 @@ final class LocalManager implements RoleKeeper.Manager, AutoCloseable {
         node = started;
         if (life.over.get()) {
             close();
+        } else {
+            failure = "";
         }
     }
 
@@ -294,7 +303,7 @@ final class LocalManager implements RoleKeeper.Manager, AutoCloseable {
 
     @Override
     public boolean leftBehind() {
-        return node != null || superseded != null;
+        return node != null || superseded != null || !failure.isEmpty();
     }
 
     /** Stops the manager permanently: this host is no longer a manager. */
@@ -303,14 +312,16 @@ final class LocalManager implements RoleKeeper.Manager, AutoCloseable {
         close();
         erase();
         superseded = null;
+        failure = "";
     }
 
     private void failed(Throwable cause) {
         if (cause instanceof ManagerSuperseded gone) {
             superseded = gone;
             endElsewhere("manager-superseded");
-        } else if (cause instanceof ManagerFailure failure && failure.temporary()) {
-            LOG.log(System.Logger.Level.ERROR, "the manager stops, containers keep running: {0}", failure.getMessage());
+        } else if (cause instanceof ManagerFailure stopped && stopped.temporary()) {
+            failure = String.valueOf(stopped.getMessage());
+            LOG.log(System.Logger.Level.ERROR, "the manager stops, containers keep running: {0}", failure);
             endElsewhere("manager-stopped");
         } else {
             endDaemon(cause);

@@ -113,6 +113,7 @@ public final class Member implements AutoCloseable {
         return Stream.of(
                         refusal,
                         role.problem(),
+                        manager.failure(),
                         manager().map(ManagerNode::outage).orElse(""))
                 .filter(one -> !one.isEmpty())
                 .findFirst()

@@ -1,0 +1,37 @@
+package dev.muster.manager.raft;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * Reports a member that Ratis has closed by itself. Ratis does that after an unexpected error while it writes or applies
+ * the log, tells nobody, and keeps the port open. It also closes a member that has left the group, which is no failure.
+ * One thread, which ends before Muster closes the member.
+ */
+final class ClosedMemberCheck {
+    private final RaftServer.Division division;
+    private final Consumer<Throwable> failed;
+    private boolean wasMember;
+    private boolean reported;
+
+    ClosedMemberCheck(RaftServer.Division division, Consumer<Throwable> failed) {
+        this.division = division;
+        this.failed = failed;
+    }
+
+    void run() {
+        var state = division.getInfo().getLifeCycleState();
+        boolean member = division.getRaftConf().getCurrentPeers().stream()
+                .anyMatch(peer -> peer.getId().equals(division.getId()));
+        wasMember |= member;
+        boolean left = wasMember && !member;
+        if ((state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) && !left && !reported) {
+            reported = true;
+            failed.accept(RaftException.forNow(
+                    "Raft has stopped on this manager after an error, which is in the daemon's log; it is started again",
+                    new IOException("the member is " + state)));
+        }
+    }
+}
