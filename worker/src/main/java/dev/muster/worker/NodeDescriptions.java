@@ -1,7 +1,6 @@
 package dev.muster.worker;
 
 import dev.muster.api.LogSettings;
-import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Platform;
 import dev.muster.api.Plugin;
@@ -17,8 +16,8 @@ import java.util.Map;
 final class NodeDescriptions {
     private static final long NANO_CPUS = 1_000_000_000L;
 
-    /** Raised when managers may rely on something new in agents. 2: they search logs. 3: they open a port on one address. 4: their networks can have IPv6. */
-    private static final int FEATURE_LEVEL = NetworkFeatures.IPV6_AGENT_LEVEL;
+    /** Raised when managers may rely on something new in agents. 2: they search logs. 3: they open a port on one address. 4: their networks can have IPv6. 6: they prepare a task while the one that it replaces holds its host ports. */
+    private static final int FEATURE_LEVEL = 6;
 
     private static final Map<String, List<String>> PLUGINS = Map.of(
             "Volume", List.of("local"),

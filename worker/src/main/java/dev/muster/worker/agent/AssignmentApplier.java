@@ -289,6 +289,7 @@ final class AssignmentApplier implements AutoCloseable {
             }
         }
         handedOver = next;
+        roster.pullAhead(set.nextContainers());
         if (any) {
             tasksChanged.run();
         }

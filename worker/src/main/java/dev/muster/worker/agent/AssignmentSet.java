@@ -5,6 +5,7 @@ import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Config;
+import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.Ids;
 import dev.muster.api.NetworkAssignment;
@@ -14,12 +15,14 @@ import dev.muster.api.NetworkService;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
 import dev.muster.net.OverlayTables;
 import dev.muster.worker.task.AssignedTask;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -78,6 +81,16 @@ record AssignmentSet(
             pick(networks, attachment.getNetworkId(), taskNetworks);
         }
         return Optional.of(new AssignedTask(task, revision, taskSecrets, taskConfigs, taskNetworks, defaultLogDriver));
+    }
+
+    /** The containers to which updates will bring this node's tasks next. */
+    List<ContainerSpec> nextContainers() {
+        return tasks.values().stream()
+                .filter(task -> task.getNextRevision() != 0 && TaskStates.active(task))
+                .map(task -> revisions.get(Ids.revision(task.getServiceId(), task.getNextRevision())))
+                .filter(Objects::nonNull)
+                .map(revision -> revision.getTask().getContainer())
+                .toList();
     }
 
     private static <T> void pick(Map<String, T> from, String key, Map<String, T> into) {

@@ -10,8 +10,8 @@ import dev.muster.api.container.ProcessRules;
 import dev.muster.api.container.Signals;
 import dev.muster.net.Sandbox;
 import dev.muster.worker.health.HealthCheck;
+import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
-import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerNetwork;
 import dev.muster.worker.runtime.ContainerPlan;
@@ -22,11 +22,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Preparation {
     private static final String ETC = "/etc/";
+
+    /** A pull that gives up after so long without progress is not repeated: two of them would exceed five minutes. */
+    private static final Duration MAX_IDLE_PULL = Duration.ofMinutes(2);
 
     /**
      * @param spec the spec with which the container was created, with its actual hostname
@@ -64,6 +69,7 @@ final class Preparation {
 
     private String hostname = "";
     private long pullNanos;
+    private List<PortConfig> heldPorts = List.of();
     private InjectedFiles files = new InjectedFiles(List.of(), List.of());
     private List<ContainerMount> mounts = List.of();
     private List<Path> secretPaths = List.of();
@@ -84,7 +90,8 @@ final class Preparation {
         requirePermission(node, expanded);
         var injected = InjectedFiles.of(assigned, templates, expanded);
         hostname = hostname(templates, expanded);
-        networkPlan = SandboxPlan.of(assigned, node.defaults().withDns(expanded), hostname);
+        heldPorts = HeldPorts.of(node, assigned);
+        networkPlan = SandboxPlan.of(assigned, node.defaults().withDns(expanded), hostname, heldPorts);
         if (networkPlan instanceof SandboxPlan.Host && expanded.getHostname().isEmpty()) {
             hostname = node.facts().hostname();
         }
@@ -123,6 +130,11 @@ final class Preparation {
     /** The time spent waiting for the image. */
     long pullNanos() {
         return pullNanos;
+    }
+
+    /** Whether the container lacks {@link HeldPorts}, and must not be started. */
+    boolean isTrial() {
+        return !heldPorts.isEmpty();
     }
 
     /** Creates the container from the gathered parts. */
@@ -174,7 +186,7 @@ final class Preparation {
     private void imageLogAndVolumes(ImageReference reference, ContainerSpec expanded) throws InterruptedException {
         var auth = assigned.container().getPull().getRegistryAuth();
         long asked = node.nanoClock().getAsLong();
-        var handle = node.images().ensure(reference, auth, PullProgress.ignored());
+        var handle = pull(reference, auth);
         pullNanos = node.nanoClock().getAsLong() - asked;
         var driver = node.defaults().log(assigned);
         logUri = node.logs()
@@ -194,6 +206,24 @@ final class Preparation {
                 .resolve(taskId, effective, handle);
         image = handle;
         spec = effective;
+    }
+
+    private ImageHandle pull(ImageReference reference, String auth) throws InterruptedException {
+        var progressNanos = new AtomicLong(node.nanoClock().getAsLong());
+        try {
+            return node.images()
+                    .ensure(
+                            reference,
+                            auth,
+                            (_, _, _, _) -> progressNanos.set(node.nanoClock().getAsLong()));
+        } catch (ImageFailure e) {
+            var idle = Duration.ofNanos(node.nanoClock().getAsLong() - progressNanos.get());
+            if (e.temporary() && idle.compareTo(MAX_IDLE_PULL) >= 0) {
+                throw TaskFailure.fatal(
+                        "the pull has made no progress for " + idle.toSeconds() + " s: " + e.getMessage());
+            }
+            throw e;
+        }
     }
 
     /** Fills in the image's values where the service sets none, for the fields that matter after the start. */

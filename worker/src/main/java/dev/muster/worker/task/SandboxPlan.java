@@ -22,6 +22,11 @@ sealed interface SandboxPlan {
     record None() implements SandboxPlan {}
 
     static SandboxPlan of(AssignedTask assigned, ContainerSpec effective, String hostname) {
+        return of(assigned, effective, hostname, List.of());
+    }
+
+    /** The same plan without these host ports. */
+    static SandboxPlan of(AssignedTask assigned, ContainerSpec effective, String hostname, List<PortConfig> without) {
         var attachments = new ArrayList<NetworkAttachment>();
         boolean egress = assigned.task().getNetworksCount() == 0 && !TaskNames.isStandalone(assigned.task());
         for (var attachment : assigned.task().getNetworksList()) {
@@ -49,7 +54,9 @@ sealed interface SandboxPlan {
                 assigned.id(),
                 hostname,
                 attachments,
-                hostPorts(assigned),
+                hostPorts(assigned).stream()
+                        .filter(port -> !without.contains(port))
+                        .toList(),
                 dns.getNameserversList(),
                 dns.getSearchList(),
                 dns.getOptionsList(),
@@ -64,7 +71,7 @@ sealed interface SandboxPlan {
         return attachment;
     }
 
-    private static List<PortConfig> hostPorts(AssignedTask assigned) {
+    static List<PortConfig> hostPorts(AssignedTask assigned) {
         return assigned.revision()
                 .map(revision -> revision.getEndpoint().getPortsList().stream()
                         .filter(port -> port.getPublishMode() == PublishMode.PUBLISH_HOST)

@@ -221,13 +221,17 @@ final class TaskController {
 
     private void prepare() throws InterruptedException {
         long begun = node.nanoClock().getAsLong();
+        if (ledger.container() == Container.TRIAL) {
+            new Teardown(node, taskId).release();
+            ledger.ended(Optional.empty());
+        }
         var preparation = new Preparation(node, ledger.assigned());
         if (!ledger.whilePreparing(preparation::gather)) {
             return;
         }
         var prepared = preparation.create();
         spec = prepared.spec();
-        ledger.created(containerId, spec.getHostname(), prepared.hostPorts());
+        ledger.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
         events().tell("create");
         node.startTimes().prepared(preparation.pullNanos(), node.nanoClock().getAsLong() - begun);
     }

@@ -150,16 +150,16 @@ final class TaskLedger {
     /** Records what an earlier process left. If the container had to stop and has ended, it was probably stopped. */
     void found(Container now, Optional<ContainerExit> how) {
         update(() -> {
-            container = now;
+            container = HeldPorts.adopted(now, assigned, status);
             exit = how;
             stopping |= now == Container.ENDED && !TaskStates.before(situation().desired(), TaskState.TASK_SHUTDOWN);
         });
     }
 
     /** The hostname is reported before the start, so that it resolves while the container is not healthy yet. */
-    void created(String containerId, String hostname, List<PortConfig> hostPorts) {
+    void created(String containerId, String hostname, List<PortConfig> hostPorts, boolean trial) {
         update(() -> {
-            container = Container.CREATED;
+            container = trial ? Container.TRIAL : Container.CREATED;
             status = status.toBuilder()
                     .clearHostPorts()
                     .addAllHostPorts(hostPorts)

@@ -58,13 +58,17 @@ public final class TaskPlan {
         return switch (now.container()) {
             case ABSENT, EMPTY -> now.complete() ? new TaskStep.Prepare() : new TaskStep.Await();
             // Creating the container is the last part of preparing, so everything else is ready.
-            case CREATED, RUNNING, ENDED -> new TaskStep.Advance(TASK_READY, "prepared");
+            case TRIAL, CREATED, RUNNING, ENDED -> new TaskStep.Advance(TASK_READY, "prepared");
         };
     }
 
     private static TaskStep ready(TaskSituation now) {
         return switch (now.container()) {
             case ABSENT, EMPTY -> now.complete() ? new TaskStep.Prepare() : new TaskStep.Await();
+            case TRIAL ->
+                now.complete() && !TaskStates.before(now.desired(), TASK_RUNNING)
+                        ? new TaskStep.Prepare()
+                        : new TaskStep.Await();
             case CREATED ->
                 TaskStates.before(now.desired(), TASK_RUNNING)
                         ? new TaskStep.Await()
@@ -75,7 +79,7 @@ public final class TaskPlan {
 
     private static TaskStep starting(TaskSituation now) {
         return switch (now.container()) {
-            case ABSENT, EMPTY -> new TaskStep.Lose();
+            case ABSENT, EMPTY, TRIAL -> new TaskStep.Lose();
             case CREATED -> new TaskStep.Start();
             case RUNNING ->
                 switch (now.health()) {
@@ -89,7 +93,7 @@ public final class TaskPlan {
 
     private static TaskStep running(TaskSituation now) {
         return switch (now.container()) {
-            case ABSENT, EMPTY, CREATED -> new TaskStep.Lose();
+            case ABSENT, EMPTY, TRIAL, CREATED -> new TaskStep.Lose();
             case RUNNING ->
                 now.health() == HealthState.Phase.UNHEALTHY ? new TaskStep.Stop(true) : new TaskStep.Await();
             case ENDED -> new TaskStep.Conclude();

@@ -40,6 +40,7 @@ public final class TaskRoster implements AutoCloseable {
     private final NodeServices node;
     private final TaskListener listener;
     private final Map<String, TaskStatus> journaled;
+    private final PullAhead pullAhead;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition erased = lock.newCondition();
     private final Map<String, TaskController> controllers = new TreeMap<>();
@@ -72,6 +73,7 @@ public final class TaskRoster implements AutoCloseable {
             }
         };
         this.journaled = new HashMap<>(node.journal().statuses());
+        this.pullAhead = new PullAhead(node.images());
         node.networks().whenLost(this::fail);
     }
 
@@ -91,6 +93,11 @@ public final class TaskRoster implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Pulls the images of these containers in the background, because updates will need them here soon. */
+    public void pullAhead(Collection<ContainerSpec> next) {
+        pullAhead.only(next);
     }
 
     /** The task's object was deleted: stops its container and removes everything that belongs to it. */
@@ -340,6 +347,7 @@ public final class TaskRoster implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+        pullAhead.only(List.of());
         var all = snapshot();
         all.forEach(TaskController::close);
         var slow = new ArrayList<String>();

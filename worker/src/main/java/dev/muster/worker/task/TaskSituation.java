@@ -33,6 +33,8 @@ public record TaskSituation(
         ABSENT,
         /** A record without a process: an interrupted creation, or the host was restarted. */
         EMPTY,
+        /** Prepared without its {@link HeldPorts}: it is prepared again before it starts. */
+        TRIAL,
         /** Prepared, not started. */
         CREATED,
         /** Running, or paused. */

@@ -140,7 +140,7 @@ class TaskPlanTest {
                         .isTrue();
             }
             if (step instanceof TaskStep.Prepare) {
-                assertThat(now.container()).isIn(Container.ABSENT, Container.EMPTY);
+                assertThat(now.container()).isIn(Container.ABSENT, Container.EMPTY, Container.TRIAL);
                 assertThat(now.complete()).isTrue();
             }
         }
@@ -163,7 +163,7 @@ class TaskPlanTest {
                 boolean ended = TaskStates.terminal(now.observed()) && now.released();
                 boolean runs = now.container() == Container.RUNNING;
                 boolean waitsForStart = now.observed() == TaskState.TASK_READY
-                        && now.container() == Container.CREATED
+                        && (now.container() == Container.CREATED || now.container() == Container.TRIAL)
                         && now.desired() == TaskState.TASK_READY;
                 boolean waitsForParts = !now.complete();
                 assertThat(ended || runs || waitsForStart || waitsForParts)

@@ -1,0 +1,114 @@
+package dev.muster.worker.task;
+
+import static dev.muster.api.TaskState.TASK_READY;
+import static dev.muster.api.TaskState.TASK_RUNNING;
+import static dev.muster.api.TaskState.TASK_SHUTDOWN;
+import static dev.muster.worker.task.TaskLab.await;
+import static dev.muster.worker.task.TaskLab.container;
+import static dev.muster.worker.task.TaskLab.desired;
+import static dev.muster.worker.task.TaskLab.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.EndpointSpec;
+import dev.muster.api.PortConfig;
+import dev.muster.api.PublishMode;
+import dev.muster.api.TaskState;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a node does for a new task while the task that it replaces still runs. */
+class SuccessorTest {
+    @TempDir
+    Path directory;
+
+    private final TaskLab.Reports reports = new TaskLab.Reports();
+    private TaskLab lab;
+    private TaskRoster roster;
+
+    @BeforeEach
+    void open() {
+        lab = new TaskLab(directory).withNetworks();
+        roster = new TaskRoster(lab.services, reports);
+    }
+
+    @AfterEach
+    void close() {
+        roster.close();
+        lab.close();
+    }
+
+    private static AssignedTask task(int number, TaskState desired, int... ports) {
+        var plain = TaskLab.task(number, desired, container().build());
+        var endpoint = EndpointSpec.newBuilder();
+        IntStream.of(ports)
+                .forEach(port -> endpoint.addPortsBuilder()
+                        .setTargetPort(port)
+                        .setPublishedPort(port)
+                        .setPublishMode(PublishMode.PUBLISH_HOST));
+        return new AssignedTask(
+                plain.task().toBuilder().setReplaces(id(number - 1)).build(),
+                Optional.of(plain.revision().orElseThrow().toBuilder()
+                        .setEndpoint(endpoint)
+                        .build()),
+                plain.secrets(),
+                plain.configs(),
+                plain.networks(),
+                plain.defaultLogDriver());
+    }
+
+    private void assign(AssignedTask task) {
+        roster.assign(task);
+        var state = task.task().getDesiredState();
+        await(task + " " + state, () -> reports.last(task.id()).getState() == state);
+    }
+
+    private List<Integer> published(int number) {
+        return lab.network.attached().entrySet().stream()
+                .filter(sandbox -> sandbox.getKey().equals(id(number)))
+                .flatMap(sandbox -> sandbox.getValue().hostPorts().stream())
+                .map(PortConfig::getPublishedPort)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itIsPreparedWithoutTheHostPortsThatAreHeldAndStartsWithThem(boolean daemonRestarts) {
+        var old = task(1, TASK_RUNNING, 80);
+        var next = task(2, TASK_READY, 80, 443);
+        assign(old);
+        assign(next);
+        assertThat(published(2)).containsExactly(443);
+        if (daemonRestarts) {
+            roster.close();
+            lab = lab.restarted(directory).withNetworks();
+            roster = new TaskRoster(lab.services, reports);
+        }
+
+        assign(desired(old, TASK_SHUTDOWN));
+        assign(desired(next, TASK_RUNNING));
+
+        assertThat(published(2)).containsExactly(80, 443);
+        assertThat(reports.last(id(2)).getHostPortsCount()).isEqualTo(2);
+    }
+
+    @Test
+    void anImageIsPulledAheadOnce() {
+        var next = container().setImage("next:1");
+        next.getPullBuilder().setRegistryAuth("login");
+        roster.pullAhead(List.of(next.build(), next.build()));
+        await("the pull", () -> !lab.images.auths.isEmpty());
+
+        roster.pullAhead(List.of(next.build(), container().build()));
+
+        await("the other pull", () -> lab.images.auths.contains(""));
+        assertThat(lab.images.auths).containsExactly("login", "");
+    }
+}
