@@ -41,14 +41,14 @@ class DependenciesTest {
             """);
         assertThat(of(stack, "web"))
                 .containsExactly(
-                        on("cache").setOptional(true).build(),
+                        on("cache").setOptional(true).setUnlessFailed(true).build(),
                         on("db").setCondition(Dependency.Condition.HEALTHY)
                                 .setRestart(true)
                                 .build(),
                         on("migration")
                                 .setCondition(Dependency.Condition.COMPLETED)
                                 .build(),
-                        on("queue").setOptional(true).build());
+                        on("queue").setOptional(true).setUnlessFailed(true).build());
         assertThat(stack.parsed().warnings()).isEmpty();
         assertThat(stack.config()).contains("""
                   queue:

@@ -1,6 +1,7 @@
 package dev.muster.manager.dependency;
 
 import dev.muster.api.Dependency;
+import dev.muster.api.Names;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -20,14 +21,16 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a service's dependencies allow its new tasks to start. Running tasks are left alone, whatever happens
- * to the dependencies. Pure.
+ * to the dependencies, and tasks that replace them do not ask. Pure.
  *
  * <p>A service that was changed together with a dependency waits for the dependency's new tasks. If the dependency
- * alone changes later, its old tasks are enough: a failed task is restarted even during an update of its database. The
- * old tasks are also enough once the update is paused, because nobody knows when there will be new ones.
+ * alone changes later, its old tasks are enough. The old tasks are also enough once the update is paused, because
+ * nobody knows when there will be new ones. But an old task that has completed never stands for a new one: a migration
+ * has to succeed in its current version.
  */
 public final class Dependencies {
     private static final String WAITS = "waits for ";
+    private static final String FAILED = ", which has failed";
 
     private Dependencies() {}
 
@@ -56,6 +59,15 @@ public final class Dependencies {
         return found;
     }
 
+    /** Whether another service waits for the tasks of this one to complete. */
+    public static boolean isToComplete(ClusterState state, Service service) {
+        var name = service.getSpec().getAnnotations().getName();
+        return state.dependents(name).values().stream()
+                .flatMap(dependent -> dependent.getSpec().getDependenciesList().stream())
+                .anyMatch(dependency -> dependency.getCondition() == Dependency.Condition.COMPLETED
+                        && Names.key(dependency.getService()).equals(Names.key(name)));
+    }
+
     /** Whether the task has no node yet because its service waits for another one. */
     public static boolean isWaiting(Task task) {
         return task.getStatus().getState() == TaskState.TASK_PENDING
@@ -76,10 +88,21 @@ public final class Dependencies {
             return Optional.empty();
         }
         var condition = dependency.getCondition();
-        if (other.getSpecChangedAfter() > service.getSpecChangedAfter() || isPaused(other)) {
+        var current = tasks(state, other).filter(task -> !isOutdated(state, other, task));
+        boolean changedLater = other.getSpecChangedAfter() > service.getSpecChangedAfter();
+        if (dependency.getUnlessFailed() && isInTrouble(state, other)) {
+            return Optional.empty();
+        }
+        if (condition == Dependency.Condition.COMPLETED && changedLater && wasRolledBack(other)) {
+            return dependency.getUnlessFailed() ? Optional.empty() : Optional.of(name + " to complete" + FAILED);
+        }
+        if (condition == Dependency.Condition.COMPLETED) {
+            return missing(condition, other, current);
+        }
+        if (changedLater || isPaused(other)) {
             return missing(condition, other, tasks(state, other));
         }
-        var missing = missing(condition, other, tasks(state, other).filter(task -> !isOutdated(state, other, task)));
+        var missing = missing(condition, other, current);
         return missing.isPresent()
                         && missing(condition, other, tasks(state, other)).isEmpty()
                 ? Optional.of(name + " to be updated")
@@ -118,6 +141,32 @@ public final class Dependencies {
         return update == UpdateStatus.State.PAUSED || update == UpdateStatus.State.ROLLBACK_PAUSED;
     }
 
+    /** Whether the service's last update has failed and was undone. Only that leaves no previous spec. */
+    private static boolean wasRolledBack(Service service) {
+        return !service.hasPreviousSpec()
+                && switch (service.getUpdateStatus().getState()) {
+                    case ROLLBACK_STARTED, ROLLBACK_PAUSED, ROLLBACK_COMPLETED -> true;
+                    case UNKNOWN, UPDATING, PAUSED, COMPLETED, UNRECOGNIZED -> false;
+                };
+    }
+
+    /** Whether a task of the service's current version has failed, or finds no place. */
+    private static boolean isInTrouble(ClusterState state, Service service) {
+        return tasks(state, service)
+                .filter(task -> !isOutdated(state, service, task))
+                .anyMatch(task -> TaskStates.active(task)
+                        ? task.getRestarts().getTotal() > 0 || hasNoPlace(task)
+                        : hasFailed(task));
+    }
+
+    /** A task that waits for a service which is on its way is not in trouble. */
+    private static boolean hasNoPlace(Task task) {
+        var problem = task.getStatus().getErr();
+        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
+                && !problem.isEmpty()
+                && (!isWaiting(task) || problem.contains(FAILED));
+    }
+
     /** Whether the task's container runs, whatever its health check says, or has completed. */
     private static boolean hasStarted(Task task) {
         return isIn(task, TaskState.TASK_COMPLETE)
@@ -145,7 +194,7 @@ public final class Dependencies {
         var name = other.getSpec().getAnnotations().getName();
         boolean over =
                 tasks.stream().noneMatch(TaskStates::active) && tasks.stream().anyMatch(Dependencies::hasFailed);
-        return Optional.of(name + " to complete" + (over ? ", which has failed" : ""));
+        return Optional.of(name + " to complete" + (over ? FAILED : ""));
     }
 
     private static String place(Task task, boolean perNode) {

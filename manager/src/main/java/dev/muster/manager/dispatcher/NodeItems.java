@@ -2,6 +2,7 @@ package dev.muster.manager.dispatcher;
 
 import dev.muster.api.Assignment;
 import dev.muster.api.Config;
+import dev.muster.api.Ids;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.Node;
@@ -11,13 +12,14 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The items that are sent to one node only: its tasks, the objects that they are made from, and its own addresses. A
  * secret or config goes only to nodes that have a task which names it and has not ended; a revision, which may hold
- * registry credentials, only to nodes that have a task made from it. Pure.
+ * registry credentials, only to nodes that have a task made from it, or one that is updated to it next. Pure.
  */
 final class NodeItems {
     private NodeItems() {}
@@ -35,6 +37,7 @@ final class NodeItems {
                         Assignment.newBuilder().setRevision(revision).build());
                 if (!TaskStates.ended(task)) {
                     addFiles(state, revision, items);
+                    addNextRevision(state, task, items);
                 }
             }
         }
@@ -82,8 +85,19 @@ final class NodeItems {
                 .clearMeta()
                 .clearStatus()
                 .clearSuccessor()
+                .clearStopsFirstSince()
                 .clearUpdate()
                 .build();
+    }
+
+    /** The revision whose image the node may pull while the update is busy with other slots. */
+    private static void addNextRevision(ClusterState state, Task task, SortedMap<ItemKey, Assignment> items) {
+        if (task.getNextRevision() != 0) {
+            Optional.ofNullable(state.revisions().get(Ids.revision(task.getServiceId(), task.getNextRevision())))
+                    .ifPresent(next -> items.put(
+                            ItemKey.revision(next.getId()),
+                            Assignment.newBuilder().setRevision(next).build()));
+        }
     }
 
     private static void addFiles(ClusterState state, ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {

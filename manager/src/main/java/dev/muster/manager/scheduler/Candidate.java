@@ -30,8 +30,10 @@ final class Candidate {
     private final Node node;
     private final NodeLoad load;
     private final Map<String, Integer> placedByService = new HashMap<>();
+    private final Map<String, Integer> leavingByService = new HashMap<>();
     private final FreeResources free;
     private int placed;
+    private int leaving;
     private boolean exact;
     private @Nullable Map<HostPort, Set<String>> hostPorts;
 
@@ -50,7 +52,7 @@ final class Candidate {
     }
 
     int activeTasks() {
-        return load.activeTasks() + placed;
+        return load.activeTasks() + placed - leaving;
     }
 
     /** Whether this pass has placed a task here. */
@@ -58,8 +60,25 @@ final class Candidate {
         return placed > 0;
     }
 
+    /** The service's tasks that count for spreading. */
     int activeOf(String serviceId) {
-        return load.activeOf(serviceId) + placedByService.getOrDefault(serviceId, 0);
+        return replicasOf(serviceId, Optional.empty()) - leavingByService.getOrDefault(serviceId, 0);
+    }
+
+    /** The service's tasks that could run beside a new one. A task that waits for another successor may stay for ever. */
+    int replicasOf(String serviceId, Optional<Task> former) {
+        return load.activeOf(serviceId)
+                + placedByService.getOrDefault(serviceId, 0)
+                - (former.filter(task -> TaskStates.active(task) && isHere(task))
+                                .isPresent()
+                        ? 1
+                        : 0);
+    }
+
+    /** Leaves out of the spread a task whose successor this pass places. */
+    void leaves(Task former) {
+        leaving++;
+        leavingByService.merge(former.getServiceId(), 1, Integer::sum);
     }
 
     FreeResources free() {
@@ -74,7 +93,7 @@ final class Candidate {
         if (free.covers(reserved)) {
             return true;
         }
-        if (load.stoppingTasks() == 0) {
+        if (load.stoppingTasks() == 0 && former.isEmpty()) {
             return false;
         }
         // The sums count both a stopping task and its successor.
@@ -163,8 +182,8 @@ final class Candidate {
     }
 
     /**
-     * The stopping task of the same slot that this task waits for, or was waiting for when it was told to stop itself.
-     * On the same node, this task may use the resources that the stopping task still holds.
+     * The task of the same slot that stops before this one starts: this task waits for it, or was waiting for when it was told to stop itself.
+     * On the same node, this task may use the resources that the other still holds.
      */
     static Optional<Task> formerOf(ClusterState state, Task task) {
         boolean startsLater = task.getDesiredState() == TaskState.TASK_READY
@@ -174,7 +193,8 @@ final class Candidate {
                 ? Optional.empty()
                 : state.task(task.getReplaces())
                         .filter(former -> former.getSlot() == task.getSlot())
-                        .filter(former -> TaskStates.holds(former) && !TaskStates.active(former));
+                        .filter(former -> TaskStates.holds(former)
+                                && (!TaskStates.active(former) || former.hasStopsFirstSince()));
     }
 
     private Map<HostPort, Set<String>> hostPorts() {

@@ -215,7 +215,7 @@ record NodeFilter(
 
     private static NodeFilter maxReplicas(TaskGroup group, long limit) {
         return new NodeFilter(
-                (candidate, _) -> Long.compareUnsigned(candidate.activeOf(group.serviceId()), limit) < 0,
+                (candidate, former) -> Long.compareUnsigned(candidate.replicasOf(group.serviceId(), former), limit) < 0,
                 false,
                 "max replicas per node limit exceed",
                 "max replicas per node limit exceed",

@@ -4,6 +4,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.placement.Constraint;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +65,17 @@ final class PlacementPass {
     /** Places the group's tasks, as far as there is room, or notes why they have to wait. */
     void place(TaskGroup group) {
         var obstacle = state.service(group.serviceId()).flatMap(service -> Dependencies.obstacle(state, service));
-        if (obstacle.isPresent()) {
-            explain(group.tasks(), obstacle.get());
-        } else if (group.comesWithNodes()) {
+        if (obstacle.isEmpty()) {
+            admit(group);
+            return;
+        }
+        var resuming = group.tasks().stream().collect(Collectors.partitioningBy(Task::getResumes));
+        explain(resuming.getOrDefault(false, List.of()), obstacle.get());
+        admit(new TaskGroup(group.revision(), resuming.getOrDefault(true, List.of())));
+    }
+
+    private void admit(TaskGroup group) {
+        if (group.comesWithNodes()) {
             confirm(group);
         } else {
             choose(group);
@@ -98,6 +108,11 @@ final class PlacementPass {
     }
 
     private void choose(TaskGroup group) {
+        for (var task : group.tasks()) {
+            Candidate.formerOf(state, task)
+                    .filter(TaskStates::active)
+                    .ifPresent(former -> candidates.of(former.getNodeId()).ifPresent(node -> node.leaves(former)));
+        }
         var filters = NodeFilter.of(state, group, addresses);
         var free = new ArrayList<VolumeHomes>();
         for (var task : group.tasks()) {

@@ -2,19 +2,24 @@ package dev.muster.manager.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Availability;
 import dev.muster.api.Dependency;
 import dev.muster.api.Dependency.Condition;
+import dev.muster.api.NodeState;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Services that wait for others, from the first start on. A task runs a second after it was told to start. */
 class DependencyScenarioTest {
@@ -135,19 +140,82 @@ class DependencyScenarioTest {
     }
 
     @Test
-    void whatRunsStaysWhenItsDependencyFailsAndWhatFailsWaits() {
-        cluster.create(Specs.replicated("db", 1));
-        cluster.create(waiting(Specs.replicated("web", 2), "db", Condition.HEALTHY));
+    void tasksThatHaveRunAreReplacedWhileTheirDependencyIsAwayAndNewOnesWait() {
+        cluster.create(Specs.constrained(Specs.replicated("db", 1), "node.id == node3"));
+        cluster.create(waiting(Specs.replicated("web", 3), "db", Condition.HEALTHY));
+        cluster.create(waiting(Specs.global("agent"), "db", Condition.HEALTHY));
         cluster.run(A_WHILE);
-        cluster.update("db", spec -> Specs.image(spec, "stuck"));
+        cluster.availability("node3", Availability.AVAILABILITY_DRAIN);
         cluster.run(A_WHILE);
         assertThat(running("db")).isEmpty();
-        assertThat(running("web")).hasSize(2);
+        assertThat(running("web")).hasSize(3);
 
-        cluster.removeNode(running("web").getFirst().getNodeId());
+        running("web").forEach(cluster::crash);
+        cluster.nodeState("node1", NodeState.NODE_DOWN);
         cluster.run(A_WHILE);
-        assertThat(running("web")).hasSize(1);
+        cluster.nodeState("node1", NodeState.NODE_READY);
+        cluster.scale("web", 4);
+        cluster.run(A_WHILE);
+        assertThat(running("agent")).hasSize(2);
+        assertThat(running("web")).hasSize(3);
         assertThat(reasons("web")).containsExactly("waits for db to be healthy");
+    }
+
+    private static ServiceSpec.Builder migration(String image) {
+        var spec = Specs.image(Specs.replicated("migration", 1), image);
+        spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        return spec;
+    }
+
+    private void deploy(String migration, String web) {
+        cluster.updateAll(
+                spec -> Specs.image(spec, spec.getAnnotations().getName().equals("web") ? web : migration),
+                "migration",
+                "web");
+        cluster.run(A_WHILE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, PAUSE", "40, PAUSE", "40, ROLLBACK", "40, CONTINUE"})
+    void afterAFailedMigrationTheOldVersionRunsOnAndIsRestarted(int seconds, UpdateConfig.FailureAction action) {
+        cluster.agents()
+                .image("fails", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(seconds), TaskState.TASK_FAILED))
+                .image("quick", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_COMPLETE));
+        cluster.create(
+                migration("migrates").setUpdate(Specs.update(1, Duration.ZERO).setFailureAction(action)));
+        cluster.create(waiting(Specs.replicated("web", 1), "migration", Condition.COMPLETED));
+        cluster.run(A_WHILE);
+        deploy("fails", "v2");
+        assertThat(update("migration").getMessage()).isNotEqualTo("update completed");
+        cluster.crash(running("web").getFirst());
+        cluster.run(A_WHILE);
+        assertThat(image("web")).isEqualTo("v1");
+        assertThat(update("web").getMessage())
+                .isEqualTo("update in progress; it waits for migration to complete, which has failed");
+
+        deploy("quick", "v2");
+        assertThat(update("migration").getMessage()).isEqualTo("update completed");
+        assertThat(image("web")).isEqualTo("v2");
+    }
+
+    @Test
+    void whatIsNotRequiredIsWaitedForOnlyWhileItIsOnItsWay() {
+        cluster.create(Specs.constrained(Specs.replicated("nowhere", 1), "node.id == none"));
+        cluster.create(Specs.image(Specs.replicated("broken", 1), "broken"));
+        cluster.create(migration("migrates"));
+        var web = Specs.replicated("web", 1);
+        for (var name : List.of("nowhere", "broken", "migration")) {
+            web.addDependencies(Dependency.newBuilder()
+                    .setService(name)
+                    .setCondition(name.equals("migration") ? Condition.COMPLETED : Condition.HEALTHY)
+                    .setUnlessFailed(true));
+        }
+        cluster.create(web);
+        cluster.run(Duration.ofSeconds(20));
+        assertThat(reasons("web")).containsExactly("waits for migration to complete");
+        cluster.crash(running("migration").getFirst());
+        cluster.run(Duration.ofSeconds(2));
+        assertThat(running("web")).hasSize(1);
     }
 
     @Test
@@ -192,7 +260,7 @@ class DependencyScenarioTest {
         cluster.rollBack("web");
         cluster.run(A_WHILE);
         assertThat(image("web")).isEqualTo("v2");
-        assertThat(update("web").getMessage()).isEqualTo("manually requested rollback; it waits for db to be healthy");
+        assertThat(update("web").getMessage()).isEqualTo("manually requested rollback; it waits for db to be updated");
         cluster.rollBack("db");
         cluster.run(A_WHILE);
         assertThat(image("web")).isEqualTo("v1");

@@ -49,8 +49,8 @@ class FailingUpdateScenarioTest {
         web.updateTo("bad");
         assertThat(cluster.trace().text()).startsWith("""
               0 s  web updating: update in progress
-              0 s  web.1a to be shutdown
               0 s  web.1b created, to be ready
+              0 s  web.1a to be shutdown
               1 s  web.1a is shutdown
               1 s  web.1b to be running
               2 s  web.1b is failed
@@ -99,10 +99,10 @@ class FailingUpdateScenarioTest {
         web.updateTo("bad");
         assertThat(cluster.trace().text()).isEqualTo("""
               0 s  web updating: update in progress
-              0 s  web.1a to be shutdown
               0 s  web.1b created, to be ready
-              0 s  web.2a to be shutdown
               0 s  web.2b created, to be ready
+              0 s  web.1a to be shutdown
+              0 s  web.2a to be shutdown
               1 s  web.1a is shutdown
               1 s  web.2a is shutdown
               1 s  web.1b to be running
@@ -114,11 +114,11 @@ class FailingUpdateScenarioTest {
               2 s  web.1c created, to be ready
               2 s  web.2b to be shutdown
               2 s  web.2c created, to be ready
-              2 s  web rollback completed: rollback completed
               7 s  web.1c to be running
               7 s  web.2c to be running
               8 s  web.1c is running
               8 s  web.2c is running
+             13 s  web rollback completed: rollback completed
             """);
         assertThat(web.images()).containsExactly("v1", "v1", "v1");
         var service = cluster.service("web");
@@ -220,6 +220,8 @@ class FailingUpdateScenarioTest {
         cluster.update("web", spec -> Specs.image(spec, "bad"));
         cluster.run(Duration.ofSeconds(30));
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
+        assertThat(cluster.service("web").getUpdateStatus().getMessage())
+                .isEqualTo("update completed; 2 tasks have failed");
         assertThat(web.images()).isEmpty();
     }
 

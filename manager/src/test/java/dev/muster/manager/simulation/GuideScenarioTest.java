@@ -84,8 +84,8 @@ class GuideScenarioTest {
         cluster.run(LONG);
         var slot = moved.getSlot();
         assertThat(cluster.trace().text()).isEqualTo("""
-              0 s  web.%1$da to be shutdown
               0 s  web.%1$db created, to be ready
+              0 s  web.%1$da to be shutdown
               1 s  web.%1$da is shutdown
               1 s  web.%1$db to be running
               2 s  web.%1$db is running

@@ -161,8 +161,8 @@ class MoveScenarioTest {
         });
         cluster.run(Web.LONG);
         assertThat(cluster.trace().text()).isEqualTo("""
-              0 s  web.1a to be shutdown
               0 s  web.1b created, to be ready
+              0 s  web.1a to be shutdown
               8 s  web.1a is shutdown
               8 s  web.1b to be running
               9 s  web.1b is running

@@ -7,9 +7,11 @@ import dev.muster.api.NodeState;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Resources;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateStatus;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ClusterState;
@@ -61,7 +63,7 @@ class RandomScenarioTest {
         var name = SERVICES.get(random.nextInt(SERVICES.size()));
         var node = "node" + (1 + random.nextInt(4));
         boolean exists = cluster.state().serviceNamed(name).isPresent();
-        switch (random.nextInt(10)) {
+        switch (random.nextInt(13)) {
             case 0 -> {
                 if (exists) {
                     cluster.remove(name);
@@ -80,6 +82,16 @@ class RandomScenarioTest {
             case 3 -> cluster.availability(node, Availability.forNumber(random.nextInt(3)));
             case 4 -> cluster.nodeState(node, random.nextBoolean() ? NodeState.NODE_READY : NodeState.NODE_DOWN);
             case 5 -> cluster.changeLeader();
+            case 6 ->
+                cluster.state().tasksByNode(node).values().stream()
+                        .filter(TaskStates::up)
+                        .findFirst()
+                        .ifPresent(cluster::crash);
+            case 7 -> {
+                if (exists) {
+                    cluster.update(name, RandomScenarioTest::toggleConstraint);
+                }
+            }
             default -> {
                 var image = List.of("v1", "v2", "v3", "bad", "shaky", "gone").get(random.nextInt(6));
                 if (exists) {
@@ -89,6 +101,15 @@ class RandomScenarioTest {
                 }
             }
         }
+    }
+
+    private static ServiceSpec.Builder toggleConstraint(ServiceSpec.Builder spec) {
+        return spec.getTask().hasPlacement() ? unconstrained(spec) : Specs.constrained(spec, "node.id == none");
+    }
+
+    private static ServiceSpec.Builder unconstrained(ServiceSpec.Builder spec) {
+        spec.getTaskBuilder().clearPlacement();
+        return spec;
     }
 
     private static void create(Simulation cluster, String name, SplittableRandom random) {
@@ -152,6 +173,8 @@ class RandomScenarioTest {
         boolean startFirst = service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST;
         for (var slot : SlotTasks.all(state, service)) {
             assertThat(slot.living())
+                    .hasSizeLessThanOrEqualTo(2)
+                    .filteredOn(task -> !task.hasStopsFirstSince())
                     .as("living tasks of slot %s", slot.slot())
                     .hasSizeLessThanOrEqualTo(startFirst ? 2 : 1);
         }
@@ -164,7 +187,7 @@ class RandomScenarioTest {
         }
         for (var name : SERVICES) {
             if (cluster.state().serviceNamed(name).isPresent()) {
-                cluster.update(name, spec -> Specs.image(spec, "final"));
+                cluster.update(name, spec -> Specs.image(unconstrained(spec), "final"));
             }
         }
     }
@@ -181,6 +204,8 @@ class RandomScenarioTest {
                     .hasSize((int) wanted)
                     .allMatch(task -> task.getStatus().getState() == TaskState.TASK_RUNNING
                             && task.getRevision() == service.getRevision());
+            assertThat(service.getUpdateStatus().getState())
+                    .isIn(UpdateStatus.State.UNKNOWN, UpdateStatus.State.COMPLETED);
         }
         assertThat(state.tasks().values())
                 .as("what is not wanted has stopped, or never began")

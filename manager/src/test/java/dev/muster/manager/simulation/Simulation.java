@@ -23,6 +23,7 @@ import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
@@ -56,7 +57,10 @@ public final class Simulation {
     public Simulation(long seed) {
         random = new SplittableRandom(seed);
         trace = new Trace(log.states());
-        put(Cluster.newBuilder().setId("cluster").setFeatureLevel(1).build());
+        put(Cluster.newBuilder()
+                .setId("cluster")
+                .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
+                .build());
         put(Network.newBuilder()
                 .setId("ingress")
                 .setSpec(NetworkSpec.newBuilder()
@@ -205,6 +209,13 @@ public final class Simulation {
 
     public void rollBack(String name) {
         apply(SpecChange.rolledBack(service(name), now).orElseThrow());
+    }
+
+    /** The task's container ends with an error. */
+    public void crash(Task task) {
+        var failed = state().task(task.getId()).orElseThrow().toBuilder();
+        failed.getStatusBuilder().setState(TaskState.TASK_FAILED).setAppliedAt(Timestamps.of(now));
+        replace(failed.build());
     }
 
     public void remove(String name) {

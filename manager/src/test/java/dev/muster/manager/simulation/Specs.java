@@ -19,6 +19,7 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.UpdateConfig;
+import dev.muster.manager.state.ClusterReducer;
 import java.time.Duration;
 
 /** Short builders of services and nodes, for tests. */
@@ -83,6 +84,7 @@ public final class Specs {
                         .setAvailability(Availability.AVAILABILITY_ACTIVE))
                 .setDescription(NodeDescription.newBuilder()
                         .setHostname(id)
+                        .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
                         .setPlatform(Platform.newBuilder().setOs("linux").setArchitecture("x86_64"))
                         .setResources(Resources.newBuilder()
                                 .setNanoCpus(4_000_000_000L)

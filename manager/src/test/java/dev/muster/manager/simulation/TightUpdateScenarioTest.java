@@ -110,9 +110,10 @@ class TightUpdateScenarioTest {
         cluster.always(() -> assertThat(web.running()).isNotEmpty());
         web.updateTo("v2");
         assertThat(web.images()).containsExactly("v2", "v2");
-        assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
+        assertThat(web.status()).isEqualTo(UpdateStatus.State.UPDATING);
         cluster.availability("node2", Availability.AVAILABILITY_ACTIVE);
         cluster.run(Duration.ofSeconds(10));
+        assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
         assertThat(web.images()).containsExactly("v2", "v2", "v2");
     }
 

@@ -33,18 +33,18 @@ class UpdateScenarioTest {
         web.updateTo("v2");
         assertThat(cluster.trace().text()).isEqualTo("""
               0 s  web updating: update in progress
-              0 s  web.1a to be shutdown
               0 s  web.1b created, to be ready
+              0 s  web.1a to be shutdown
               1 s  web.1a is shutdown
               1 s  web.1b to be running
               2 s  web.1b is running
-             12 s  web.2a to be shutdown
              12 s  web.2b created, to be ready
+             12 s  web.2a to be shutdown
              13 s  web.2a is shutdown
              13 s  web.2b to be running
              14 s  web.2b is running
-             24 s  web.3a to be shutdown
              24 s  web.3b created, to be ready
+             24 s  web.3a to be shutdown
              25 s  web.3a is shutdown
              25 s  web.3b to be running
              26 s  web.3b is running
@@ -58,18 +58,18 @@ class UpdateScenarioTest {
         web.updateTo("v2");
         assertThat(cluster.trace().text()).isEqualTo("""
               0 s  web updating: update in progress
-              0 s  web.1a to be shutdown
               0 s  web.1b created, to be ready
-              0 s  web.2a to be shutdown
               0 s  web.2b created, to be ready
+              0 s  web.1a to be shutdown
+              0 s  web.2a to be shutdown
               1 s  web.1a is shutdown
               1 s  web.2a is shutdown
               1 s  web.1b to be running
               1 s  web.2b to be running
               2 s  web.1b is running
               2 s  web.2b is running
-              2 s  web.3a to be shutdown
               2 s  web.3b created, to be ready
+              2 s  web.3a to be shutdown
               3 s  web.3a is shutdown
               3 s  web.3b to be running
               4 s  web.3b is running
@@ -109,7 +109,7 @@ class UpdateScenarioTest {
         cluster.update("web", spec -> Specs.constrained(Specs.image(spec, "v2"), "node.labels.no == where"));
         cluster.run(Web.LONG);
         assertThat(web.status()).isEqualTo(UpdateStatus.State.UPDATING);
-        assertThat(web.images()).containsExactly("v1");
+        assertThat(web.images()).containsExactly("v1", "v1");
         assertThat(cluster.tasks("web"))
                 .filteredOn(task -> task.getStatus().getState() == TaskState.TASK_PENDING)
                 .singleElement()
@@ -171,8 +171,8 @@ class UpdateScenarioTest {
         assertThat(cluster.trace().text()).endsWith("""
              13 s  web.2b to be running
              14 s  web.2b is running
-             24 s  web.3a to be shutdown
              24 s  web.3b created, to be ready
+             24 s  web.3a to be shutdown
              25 s  web.3a is shutdown
              25 s  web.3b to be running
              26 s  web.3b is running
@@ -262,13 +262,13 @@ class UpdateScenarioTest {
         web.updateTo("v2");
         assertThat(cluster.trace().text()).isEqualTo("""
               0 s  web updating: update in progress
-              0 s  web.node1a to be shutdown
               0 s  web.node1b created, to be ready
+              0 s  web.node1a to be shutdown
               1 s  web.node1a is shutdown
               1 s  web.node1b to be running
               2 s  web.node1b is running
-             12 s  web.node3a to be shutdown
              12 s  web.node3b created, to be ready
+             12 s  web.node3a to be shutdown
              13 s  web.node3a is shutdown
              13 s  web.node3b to be running
              14 s  web.node3b is running

@@ -80,6 +80,7 @@ final class Dependencies {
                         // A bare name has no effect in Docker, so it is optional: a service must not wait for a removed
                         // one.
                         .setOptional(optional || named)
+                        .setUnlessFailed(optional)
                         .setRestart(written.flag("restart"))
                         .build());
     }

@@ -19,7 +19,7 @@ final class Needs {
     private static final char NONE = 0;
     private static final String DEPENDENCY =
             "NAME, NAME:healthy or NAME:completed; with \",restart\", new tasks when that one"
-                    + " gets new ones; with \",optional\", only if it exists";
+                    + " gets new ones; with \",optional\", only if it exists; with \",unless-failed\", only while it has not failed";
     private static final String DEVICE = "PATH[:PATH_IN_CONTAINER][:rwm]";
 
     private Needs() {}

@@ -6,7 +6,7 @@ import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.Arrays;
 import java.util.List;
 
-/** {@code --depends-on NAME[:CONDITION][,optional][,restart]}. */
+/** {@code --depends-on NAME[:CONDITION][,optional][,unless-failed][,restart]}. */
 public final class DependencyOption {
 
     private DependencyOption() {}
@@ -23,10 +23,11 @@ public final class DependencyOption {
         for (String word : words.subList(1, words.size())) {
             switch (word) {
                 case "optional" -> dependency.setOptional(true);
+                case "unless-failed" -> dependency.setUnlessFailed(true);
                 case "restart" -> dependency.setRestart(true);
                 default ->
-                    throw new SyntaxFailure(
-                            "invalid dependency: " + text + " (expected optional or restart, not \"" + word + "\")");
+                    throw new SyntaxFailure("invalid dependency: " + text
+                            + " (expected optional, unless-failed or restart, not \"" + word + "\")");
             }
         }
         return dependency.build();
@@ -38,6 +39,7 @@ public final class DependencyOption {
                 + ":"
                 + LetterCase.lower(dependency.getCondition().name())
                 + (dependency.getOptional() ? ",optional" : "")
+                + (dependency.getUnlessFailed() ? ",unless-failed" : "")
                 + (dependency.getRestart() ? ",restart" : "");
     }
 

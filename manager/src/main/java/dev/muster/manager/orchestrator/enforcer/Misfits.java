@@ -2,12 +2,13 @@ package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.Node;
-import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.FreeResources;
 import dev.muster.manager.placement.NodeStanding;
@@ -18,8 +19,8 @@ import java.util.TreeMap;
 
 /**
  * Finds the tasks that cannot stay on their node although the node is up: it is drained, no longer meets the
- * constraints, or no longer has the resources that they hold. The constraints are those of the service's current spec,
- * since a task may have survived a change of constraints alone. A paused node keeps its tasks. Tasks of global services
+ * constraints, or no longer has the resources that they hold. A task is left to the update of its service if only the new constraints exclude
+ * its node: the update keeps it until its successor has a place. A paused node keeps its tasks. Tasks of global services
  * are stopped by their own orchestrators, unless resources are the reason. Caches its results; one thread, one pass.
  */
 final class Misfits {
@@ -39,6 +40,10 @@ final class Misfits {
      */
     Map<String, String> on(String nodeId) {
         return byNode.computeIfAbsent(nodeId, this::find);
+    }
+
+    static boolean isReason(String text) {
+        return text.equals(CONSTRAINTS) || text.equals(RESOURCES);
     }
 
     boolean include(Task task) {
@@ -70,9 +75,9 @@ final class Misfits {
             if (!isThere(task)) {
                 continue;
             }
-            if (!staysWithNode(task) && !constraints(task).matches(node)) {
+            if (!staysWithNode(task) && isExcluded(task, node)) {
                 misfits.put(task.getId(), CONSTRAINTS);
-            } else if (described && !fits(node, free, task)) {
+            } else if (described && !StopFirst.sharesPlace(state, task) && !fits(node, free, task)) {
                 misfits.put(task.getId(), RESOURCES);
             }
         }
@@ -91,12 +96,15 @@ final class Misfits {
                 .isPresent();
     }
 
-    private Constraints constraints(Task task) {
-        var spec = state.service(task.getServiceId())
-                .map(Service::getSpec)
-                .map(present -> present.getTask())
-                .orElseGet(() -> state.revision(task).getTask());
-        return Constraints.of(spec.getPlacement().getConstraintsList());
+    private boolean isExcluded(Task task, Node node) {
+        var own = state.revision(task).getTask();
+        var service = state.service(task.getServiceId());
+        var current = service.map(found -> found.getSpec().getTask()).orElse(own);
+        return !matches(current, node) && !matches(own, node);
+    }
+
+    private static boolean matches(TaskSpec spec, Node node) {
+        return Constraints.of(spec.getPlacement().getConstraintsList()).matches(node);
     }
 
     private boolean fits(Node node, FreeResources free, Task task) {

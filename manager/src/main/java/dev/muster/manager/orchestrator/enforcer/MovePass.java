@@ -12,8 +12,10 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.loop.Reason;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.placement.NodeStanding;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -28,8 +30,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Moves tasks in the update order of their service. With stop-first, the old task is told to stop, and its replacement
- * waits for that. With start-first, the old task names the new one as its successor and stays until the successor runs;
+ * Moves tasks in the update order of their service. With stop-first, the old task stays until its replacement is
+ * prepared, or turns out to have no node; the replacement starts when the old task has stopped.
+ * With start-first, the old task names the new one as its successor and stays until the successor runs;
  * a service moves no more tasks at a time than its update parallelism allows. A successor that does not start is waited
  * for only for a limited time, since the node has to become empty. A move does not count as a restart. One thread, one
  * pass.
@@ -40,6 +43,9 @@ final class MovePass {
 
     /** The wait for a successor that has no node: whatever could make room for it has usually happened by then. */
     private static final Duration PATIENCE_WITH_SCHEDULER = Duration.ofMinutes(1);
+
+    /** With stop-first, the wait for a successor to be prepared. */
+    private static final Duration PATIENCE_WITH_PREPARATION = Duration.ofMinutes(1);
 
     /** The wait for a successor that has a node: pulling an image and becoming healthy can take minutes. */
     private static final Duration PATIENCE_WITH_NODE = Duration.ofMinutes(10);
@@ -58,7 +64,7 @@ final class MovePass {
 
     private final ClusterState state;
     private final Instant now;
-    private final RandomGenerator random;
+    private final Replacements replacements;
     private final String origin;
     private final Misfits misfits;
     private final Map<String, Integer> underWay = new HashMap<>();
@@ -70,7 +76,7 @@ final class MovePass {
     MovePass(ClusterState state, Instant now, RandomGenerator random, String origin) {
         this.state = state;
         this.now = now;
-        this.random = random;
+        this.replacements = new Replacements(state, random, now);
         this.origin = origin;
         this.misfits = new Misfits(state);
     }
@@ -116,12 +122,14 @@ final class MovePass {
             return;
         }
         var others = others(service, task);
-        boolean startsFirst = service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST
-                && !Mode.of(service).perNode()
+        boolean mayWait = Mode.of(service) == Mode.REPLICATED
                 && runs(task)
                 && RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE;
-        if (!startsFirst) {
+        boolean startsFirst = service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST;
+        if (!mayWait) {
             stopFirst(service, task, others, reason);
+        } else if (!startsFirst || task.hasStopsFirstSince()) {
+            prepareFirst(service, task, others, reason);
         } else if (others.isEmpty() && task.getSuccessor().isEmpty() && !findsNoNode(service)) {
             startSuccessor(service, task);
         } else if (others.isEmpty()) {
@@ -134,13 +142,37 @@ final class MovePass {
         }
     }
 
+    /** The start loop stops the task when its successor is prepared. This method only ends a wait that is in vain. */
+    private void prepareFirst(Service service, Task task, List<Task> others, String reason) {
+        if (others.isEmpty() && task.getSuccessor().isEmpty() && StopFirst.canWait(state, task)) {
+            var successor = replacements.after(service, task, now).build();
+            propose(change().create(successor)
+                    .update(StopFirst.waitingFor(explained(task, reason), successor.getId(), now)));
+            reasons.add(reason(service, task, "stays until its replacement is prepared elsewhere"));
+            return;
+        }
+        var until = Timestamps.instant(task.getStopsFirstSince()).plus(PATIENCE_WITH_PREPARATION);
+        if (until.isAfter(now) && !others.isEmpty() && others.stream().noneMatch(SlotTasks::isPlaceless)) {
+            wakeAt(until);
+        } else {
+            stopFirst(service, task, others, reason);
+        }
+    }
+
     private void stopFirst(Service service, Task task, List<Task> others, String reason) {
         var changes = change().update(stopped(task, reason));
+        var stuck = replacements.stuckBeside(service, task);
         boolean covered = others.stream()
-                .anyMatch(other -> other.getRevision() == service.getRevision() && !misfits.include(other));
+                .filter(other -> !stuck.contains(other))
+                // A task that waits for this one still needs a successor.
+                .filter(other -> !StopFirst.waits(other) && !misfits.include(other))
+                .anyMatch(other ->
+                        other.getRevision() == service.getRevision() || other.getRevision() == task.getRevision());
         if (!covered && RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE) {
-            changes.create(NewTasks.after(NewTasks.inPlaceOf(task, service, random, now), task, now)
-                    .build());
+            changes.create(replacements.after(service, task, now).build());
+            replacements
+                    .successors(service, task)
+                    .forEach(other -> changes.update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
         }
         propose(changes);
         reasons.add(reason(service, task, "is moved: " + (reason.isEmpty() ? "its node is drained" : reason)));
@@ -154,7 +186,7 @@ final class MovePass {
             wakeAt(now.plus(TURN));
             return;
         }
-        var successor = NewTasks.inPlaceOf(task, service, random, now).setReplaces(task.getId());
+        var successor = replacements.of(service, task).setReplaces(task.getId());
         propose(change().create(successor.build())
                 .update(task.toBuilder().setSuccessor(successor.getId()).build()));
         underWay.put(service.getId(), moving + 1);
@@ -191,9 +223,7 @@ final class MovePass {
                 .plus(placed ? PATIENCE_WITH_NODE : PATIENCE_WITH_SCHEDULER);
         long failures = successor.getRestarts().getTotal() - task.getRestarts().getTotal();
         if (!until.isAfter(now) || failures >= MOST_FAILURES) {
-            propose(change().update(stopped(task, reason)));
-            reasons.add(
-                    reason(service, task, "is stopped though its replacement does not run: its node is to be empty"));
+            stopFirst(service, task, List.of(successor), reason);
         } else {
             wakeAt(until);
         }
@@ -206,7 +236,11 @@ final class MovePass {
             propose(change().update(NewTasks.desire(task, TaskState.TASK_SHUTDOWN)));
             return;
         }
-        var changes = change().update(task.toBuilder().clearSuccessor().build());
+        var staying = task.toBuilder().clearSuccessor().clearStopsFirstSince();
+        if (Misfits.isReason(task.getStatus().getErr())) {
+            staying.getStatusBuilder().clearErr();
+        }
+        var changes = change().update(staying.build());
         others.forEach(other -> changes.update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
         propose(changes);
     }
@@ -230,11 +264,14 @@ final class MovePass {
     }
 
     private static Task stopped(Task task, String reason) {
-        var stopped = NewTasks.desire(task, TaskState.TASK_SHUTDOWN);
+        return explained(NewTasks.desire(task, TaskState.TASK_SHUTDOWN), reason);
+    }
+
+    private static Task explained(Task task, String reason) {
         return reason.isEmpty()
-                ? stopped
-                : stopped.toBuilder()
-                        .setStatus(stopped.getStatus().toBuilder().setErr(reason))
+                ? task
+                : task.toBuilder()
+                        .setStatus(task.getStatus().toBuilder().setErr(reason))
                         .build();
     }
 

@@ -2,7 +2,7 @@ package dev.muster.manager.orchestrator.enforcer;
 
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 /**
  * Moves tasks away from nodes on which they cannot stay: see {@link Misfits}, and {@link MovePass} for how. The restart
  * loop handles the tasks of nodes that are down or gone. Looks at touched nodes and at the nodes of tasks whose
- * replacement runs.
+ * replacement runs or has no node.
  */
 public final class MoveReconciler implements ControlLoop {
     @Override
@@ -39,13 +39,13 @@ public final class MoveReconciler implements ControlLoop {
         var nodes = new TreeSet<>(touched.nodes());
         for (var id : touched.ids(Kind.KIND_TASK)) {
             state.task(id)
-                    .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING && SlotTasks.alive(task))
+                    .filter(task -> SlotTasks.alive(task) && (TaskStates.up(task) || SlotTasks.isPlaceless(task)))
                     .ifPresent(task -> nodes.addAll(replaced(state, task)));
         }
         return nodes;
     }
 
-    /** The nodes of the tasks that this running task may be replacing. */
+    /** The nodes of the tasks that this task may be replacing. */
     private static Set<String> replaced(ClusterState state, Task task) {
         var nodes = new TreeSet<String>();
         state.service(task.getServiceId())

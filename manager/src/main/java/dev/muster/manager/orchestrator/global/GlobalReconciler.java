@@ -11,6 +11,7 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Allowance;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.NodeStanding;
@@ -72,6 +73,7 @@ public final class GlobalReconciler implements ControlLoop {
             List<ChangeSet> changeSets) {
         var constraints =
                 Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
+        var replacements = new Replacements(state, random, now);
         for (var nodeId : nodeIds) {
             var slot = Slot.global(service.getId(), nodeId);
             var tasks = SlotTasks.of(slot, state.tasksBySlot(slot));
@@ -81,12 +83,12 @@ public final class GlobalReconciler implements ControlLoop {
             } else if (NodeStanding.evicts(node) || !constraints.matches(node.get())) {
                 stop(tasks, TaskState.TASK_SHUTDOWN, now, changeSets);
             } else if (isOpen(node.get()) && !tasks.isHeld(service) && allowance.births(service, 1) > 0) {
+                var task = NewTasks.inSlot(service, Optional.of(tasks), random, now);
+                tasks.lastStarted().ifPresent(earlier -> replacements.resuming(task, service, earlier));
                 changeSets.add(new ChangeSetBuilder(now, name())
                         .require(service)
                         .requireExists(ObjectKey.node(nodeId))
-                        .create(NewTasks.inSlot(service, Optional.of(tasks), random, now)
-                                .setNodeId(nodeId)
-                                .build())
+                        .create(task.setNodeId(nodeId).build())
                         .build());
             }
         }

@@ -12,6 +12,7 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.loop.Reason;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.placement.Constraints;
@@ -61,6 +62,7 @@ public final class RestartReconciler implements ControlLoop {
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
         var reasons = new ArrayList<Reason>();
+        var replacements = new Replacements(state, random, now);
         Optional<Instant> nextWakeup = Optional.empty();
         for (var task : candidates(state, touched)) {
             if (changeSets.size() == MAX_RESTARTS) {
@@ -74,7 +76,7 @@ public final class RestartReconciler implements ControlLoop {
             if (delayed.isPresent()) {
                 nextWakeup = nextWakeup.filter(delayed.get()::isAfter).or(() -> delayed);
             } else {
-                restart(state, service.get(), task, now, random, changeSets, reasons);
+                restart(state, service.get(), task, now, replacements, changeSets, reasons);
             }
         }
         return new Decision(changeSets, nextWakeup, reasons);
@@ -132,20 +134,28 @@ public final class RestartReconciler implements ControlLoop {
             Service service,
             Task task,
             Instant now,
-            RandomGenerator random,
+            Replacements replacements,
             List<ChangeSet> changeSets,
             List<Reason> reasons) {
         var mode = Mode.of(service);
         var policy = RestartRule.policy(service);
         boolean displaced = !SlotTasks.endedByItself(task) && NodeStanding.evicts(state.node(task.getNodeId()));
         var changes = new ChangeSetBuilder(now, "restart").update(NewTasks.desire(task, TaskState.TASK_SHUTDOWN));
-        if (isCoveredByAnother(state, service, task)) {
+        var stuck = replacements.stuckBeside(service, task);
+        if (isCoveredByAnother(state, service, task, stuck)) {
             reasons.add(reason(service, task, "is not restarted: its slot has another task of the same version"));
         } else if (displaced
                 ? policy.getCondition() != RestartPolicy.Condition.NONE
                 : RestartRule.again(policy, mode, task)) {
             var delay = displaced ? Duration.ZERO : RestartRule.delay(policy);
-            changes.create(replacement(service, task, displaced, now.plus(delay), now, random));
+            var replacement = replacements.after(service, task, now.plus(delay));
+            if (!displaced && task.getRevision() == replacement.getRevision()) {
+                replacement.setRestarts(RestartRule.next(policy, task, now));
+            }
+            changes.create(replacement.build());
+            replacements
+                    .successors(service, task)
+                    .forEach(other -> changes.update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
             reasons.add(reason(
                     service,
                     task,
@@ -158,26 +168,23 @@ public final class RestartReconciler implements ControlLoop {
         changeSets.add(changes.build());
     }
 
-    /** Another task of the present revision is to run in the slot already: an update or a move put it there. */
-    private static boolean isCoveredByAnother(ClusterState state, Service service, Task task) {
-        boolean replaced = task.getRevision() != service.getRevision()
-                || !task.getSuccessor().isEmpty();
-        if (!replaced || Mode.of(service).job()) {
+    /**
+     * Whether another task is to run in the slot already: an update or a move put it there, or this task was to replace
+     * it and is outdated itself.
+     */
+    private static boolean isCoveredByAnother(ClusterState state, Service service, Task task, List<Task> stuck) {
+        boolean outdated = task.getRevision() != service.getRevision();
+        boolean moving = !task.getSuccessor().isEmpty();
+        if (!(outdated || moving) || Mode.of(service).job()) {
             return false;
         }
         return state.tasksBySlot(Mode.of(service).slot(task)).stream()
-                .anyMatch(other -> !other.getId().equals(task.getId())
-                        && other.getRevision() == service.getRevision()
-                        && SlotTasks.isExpected(service, other));
-    }
-
-    private static Task replacement(
-            Service service, Task task, boolean displaced, Instant notBefore, Instant now, RandomGenerator random) {
-        var replacement = NewTasks.after(NewTasks.inPlaceOf(task, service, random, now), task, notBefore);
-        if (!displaced && task.getRevision() == service.getRevision()) {
-            replacement.setRestarts(RestartRule.next(RestartRule.policy(service), task, now));
-        }
-        return replacement.build();
+                .filter(other -> !other.getId().equals(task.getId()) && !stuck.contains(other))
+                .filter(other -> SlotTasks.isExpected(service, other))
+                .anyMatch(other -> other.getRevision() == service.getRevision()
+                        || (moving
+                                ? other.getRevision() == task.getRevision()
+                                : !other.getSuccessor().isEmpty()));
     }
 
     private static Reason reason(Service service, Task task, String text) {

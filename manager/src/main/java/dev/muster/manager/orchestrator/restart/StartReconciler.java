@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts tasks that wait with the desired state READY. A task starts once its delay is over and the task that it
- * replaces has stopped. Unless the service uses start-first, all other tasks that are leaving the slot must have
+ * replaces has stopped. If that task waits for its successor, it is told to stop here, when the successor is prepared.
+ * Unless the service uses start-first, all other tasks that are leaving the slot must have
  * stopped too; there may be several after a series of updates and lost nodes. A task counts as stopped if no report of
  * it can be expected any more. It is waited for during its grace period and a margin. Looks at waiting tasks only,
  * whatever was touched.
@@ -68,12 +69,24 @@ public final class StartReconciler implements ControlLoop {
                     || isOfEarlierIteration(service.get(), task)) {
                 continue;
             }
-            var due = due(state, service.get(), task);
+            var old = SlotTasks.around(state, service.get(), task).waitingBeside(task);
+            if (old.isPresent() && !mayTakeOver(state, service.get(), task, old.get())) {
+                continue;
+            }
+            var due = old.isPresent() ? Timestamps.instant(task.getStartNotBefore()) : due(state, service.get(), task);
             if (due.isAfter(now)) {
                 wakeup = wakeup == null || due.isBefore(wakeup) ? due : wakeup;
                 reasons.add(new Reason(
                         ObjectKey.service(task.getServiceId()),
                         "task " + task.getId() + " starts at " + due + " or before"));
+                continue;
+            }
+            if (old.isPresent()) {
+                changeSets.add(new ChangeSetBuilder(now, name())
+                        .require(service.get())
+                        .require(task)
+                        .update(NewTasks.desire(old.get(), TaskState.TASK_SHUTDOWN))
+                        .build());
                 continue;
             }
             var running = Mode.of(service.get()).job() ? TaskState.TASK_COMPLETE : TaskState.TASK_RUNNING;
@@ -82,6 +95,13 @@ public final class StartReconciler implements ControlLoop {
                     .build());
         }
         return new Decision(changeSets, Optional.ofNullable(wakeup), reasons);
+    }
+
+    /** Whether the task is prepared, and is not left over from an update that another one has replaced. */
+    private static boolean mayTakeOver(ClusterState state, Service service, Task task, Task old) {
+        return task.getStatus().getState() == TaskState.TASK_READY
+                && !NodeStanding.evicts(state.node(task.getNodeId()))
+                && (task.getRevision() == old.getRevision() || !SlotTasks.isDirty(state, service, task));
     }
 
     /**
@@ -102,8 +122,20 @@ public final class StartReconciler implements ControlLoop {
         var created = Timestamps.instant(task.getMeta().getCreatedAt());
         return Stream.concat(state.task(task.getReplaces()).stream(), leaving(state, service, task))
                 .filter(other -> !hasStopped(state, other))
-                .map(other -> created.plus(grace(state, other)).plus(STOP_MARGIN))
-                .reduce(delayed, (one, other) -> one.isAfter(other) ? one : other);
+                .map(other ->
+                        toldToStop(other, created).plus(grace(state, other)).plus(STOP_MARGIN))
+                .reduce(delayed, StartReconciler::later);
+    }
+
+    /** A task that waited for its successor was told to stop long after the successor's creation, by its last change. */
+    private static Instant toldToStop(Task task, Instant successorCreated) {
+        return task.hasStopsFirstSince()
+                ? later(successorCreated, Timestamps.instant(task.getMeta().getUpdatedAt()))
+                : successorCreated;
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
     }
 
     /** The tasks that are leaving this task's slot; none unless the service uses stop-first. */

@@ -8,7 +8,6 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
-import dev.muster.manager.placement.FailureMemory;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -49,22 +48,6 @@ public final class NewTasks {
             slot.flatMap(SlotTasks::furthest).ifPresent(leaving -> after(task, leaving, now));
         }
         return task;
-    }
-
-    /**
-     * The task that replaces another one in its slot. It inherits the restart and failure history if both have the same
-     * revision.
-     */
-    public static Task.Builder inPlaceOf(Task earlier, Service service, RandomGenerator random, Instant now) {
-        var task = of(service, random, now).setSlot(earlier.getSlot());
-        if (Mode.of(service).perNode()) {
-            task.setNodeId(earlier.getNodeId());
-        }
-        if (earlier.getRevision() != service.getRevision()) {
-            return task;
-        }
-        task.addAllFailures(FailureMemory.handedOn(earlier, now));
-        return earlier.hasRestarts() ? task.setRestarts(earlier.getRestarts()) : task;
     }
 
     /** Lets the new task get ready, and start once the other one has stopped, and not before this time. */

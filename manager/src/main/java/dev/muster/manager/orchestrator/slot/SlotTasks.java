@@ -123,6 +123,31 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
         return living().stream().anyMatch(task -> !task.getSuccessor().isEmpty());
     }
 
+    /** The other task of the slot that stays until its successor is prepared, if there is one. */
+    public Optional<Task> waitingBeside(Task successor) {
+        return tasks.stream()
+                .filter(task -> StopFirst.waits(task) && !task.getId().equals(successor.getId()))
+                .findFirst();
+    }
+
+    /** Whether the task was started, or replaces one that was: users count on it. */
+    public static boolean hasStarted(Task task) {
+        var observed = task.getStatus().getState();
+        return task.getResumes()
+                || (!TaskStates.before(observed, TaskState.TASK_STARTING) && observed != TaskState.TASK_REJECTED);
+    }
+
+    /** The newest task that {@linkplain #hasStarted has started}. */
+    public Optional<Task> lastStarted() {
+        return tasks.reversed().stream().filter(SlotTasks::hasStarted).findFirst();
+    }
+
+    /** Whether the task was considered, and got no node or no address. */
+    public static boolean isPlaceless(Task task) {
+        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
+                && !task.getStatus().getErr().isEmpty();
+    }
+
     /** The living task that is not outdated; of several, the one in the most advanced state, then the newest. */
     public Optional<Task> upToDate(ClusterState state, Service service) {
         return living().stream()

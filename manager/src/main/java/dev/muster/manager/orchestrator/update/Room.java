@@ -7,8 +7,10 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.FreeResources;
 import dev.muster.manager.placement.HostAccess;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds where another task of a service would fit. Stopping tasks count as gone, since their resources become free
@@ -48,7 +51,7 @@ final class Room {
     /** Whether there is a place in addition to all tasks that are to run. If so, the place is taken. */
     boolean takePlace() {
         while (places == 0 && unseen.hasNext()) {
-            places = places(unseen.next(), "");
+            places = places(unseen.next(), Set.of());
         }
         if (places == 0) {
             return false;
@@ -59,19 +62,43 @@ final class Room {
 
     /** Whether the task's node has room for a new task while this one still runs. */
     boolean isBeside(Task task) {
-        return places(task, "") > 0;
+        return places(task, Set.of()) > 0;
     }
 
     /** Whether the task's node has room for a new task once this one has gone. */
     boolean isInPlaceOf(Task task) {
-        return places(task, task.getId()) > 0;
+        return places(task, Set.of(task.getId())) > 0;
     }
 
-    private long places(Task task, String without) {
+    /**
+     * Whether this task and tasks of other services on its node each hold what another's successor needs, as when two
+     * services swap their host ports. One of them then has to stop without waiting.
+     */
+    boolean isDeadlocked(Task old) {
+        var others = state.tasksByNode(old.getNodeId()).values().stream()
+                .filter(task -> StopFirst.waits(task) && !task.getServiceId().equals(old.getServiceId()))
+                .filter(task -> state.task(task.getSuccessor())
+                        .filter(next -> SlotTasks.isPlaceless(next) && !Dependencies.isWaiting(next))
+                        .isPresent())
+                .toList();
+        if (others.isEmpty() || isInPlaceOf(old)) {
+            return false;
+        }
+        var gone = others.stream().map(Task::getId).collect(Collectors.toCollection(HashSet::new));
+        gone.add(old.getId());
+        return places(old, gone) > 0
+                && others.stream().allMatch(task -> {
+                    var theirs =
+                            new Room(state, state.service(task.getServiceId()).orElseThrow());
+                    return !theirs.isInPlaceOf(task) && theirs.places(task, gone) > 0;
+                });
+    }
+
+    private long places(Task task, Set<String> without) {
         return state.node(task.getNodeId()).map(node -> places(node, without)).orElse(0L);
     }
 
-    private long places(Node node, String without) {
+    private long places(Node node, Set<String> without) {
         var spec = service.getSpec().getTask();
         if (!NodeStanding.takesTasks(node)
                 || !constraints.matches(node)
@@ -83,7 +110,7 @@ final class Room {
         Set<PortKey> taken = new HashSet<>();
         long ofService = 0;
         for (var task : state.tasksByNode(node.getId()).values()) {
-            if (isWanted(task) && !task.getId().equals(without)) {
+            if (isWanted(task) && !without.contains(task.getId()) && !StopFirst.sharesPlace(state, task)) {
                 var revision = state.revision(task);
                 var reserved = revision.getTask().getResources().getReservations();
                 free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());

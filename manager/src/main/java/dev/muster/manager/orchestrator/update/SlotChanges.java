@@ -1,7 +1,9 @@
 package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -10,10 +12,12 @@ import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,14 +61,35 @@ final class SlotChanges {
     void begin(SlotTasks slot, long run) {
         var mark = TaskUpdate.newBuilder().setRun(run);
         var upToDate = slot.upToDate(state, service);
-        if (upToDate.isEmpty()) {
+        // A start-first task that is not prepared yet cannot be held back any more, if the order has changed.
+        if (upToDate.filter(task -> startsFirst || !isUnprepared(slot, task)).isEmpty()) {
             replace(slot, mark);
             return;
         }
-        note(slot.slot(), upToDate.get(), mark.build());
-        if (!startsFirst || runs(upToDate.get())) {
-            stopOthers(slot, upToDate.get());
+        var task = upToDate.get();
+        note(slot.slot(), task, mark.build());
+        if (runs(task) || (!startsFirst && slot.waitingBeside(task).isEmpty())) {
+            stopOthers(slot, task);
         }
+    }
+
+    /** Whether the task is not prepared, and an old task that users count on does not wait for that. */
+    private static boolean isUnprepared(SlotTasks slot, Task task) {
+        return !SlotTasks.hasStarted(task)
+                && serving(slot).filter(old -> !StopFirst.waits(old)).isPresent();
+    }
+
+    /** Lets the node of the slot's old task pull the new image, since the new task will probably run there. */
+    void pullAhead(SlotTasks slot) {
+        var image = service.getSpec().getTask().getContainer().getImage();
+        slot.furthest()
+                .filter(old -> TaskStates.active(old) && old.getNextRevision() != service.getRevision())
+                .filter(old ->
+                        !state.revision(old).getTask().getContainer().getImage().equals(image))
+                .ifPresent(old -> of(slot.slot())
+                        .update(old.toBuilder()
+                                .setNextRevision(service.getRevision())
+                                .build()));
     }
 
     /** Ends the old tasks of a slot in which the new one runs. */
@@ -73,47 +98,88 @@ final class SlotChanges {
     }
 
     /**
-     * Abandons a start-first task for which no node was found, if it would fit in place of the old task. The old task
-     * then stops first.
+     * Helps a task that has no place. A start-first task is abandoned if it would fit in place of the old task, which
+     * then stops first. An old task that waits stops immediately if its successor cannot be placed before that.
      */
     void makeRoom(SlotTasks slot, Task waiting, TaskUpdate mark) {
-        var old = old(slot, waiting);
-        if (startsFirst
-                && !Dependencies.isWaiting(waiting)
-                && old.filter(task -> !fitsBeside(task) && room.isInPlaceOf(task))
+        if (Dependencies.isWaiting(waiting)) {
+            return;
+        }
+        var first = slot.waitingBeside(waiting);
+        if (first.isPresent()) {
+            first.filter(old -> lacksOnlyItsAddress(waiting, old) || room.isDeadlocked(old))
+                    .ifPresent(old -> stop(slot, old));
+        } else if (startsFirst
+                && old(slot, waiting)
+                        .filter(task -> !fitsBeside(task) && room.isInPlaceOf(task))
                         .isPresent()) {
-            of(slot.slot()).update(NewTasks.desire(waiting, TaskState.TASK_SHUTDOWN));
-            stopFirst(slot, old, mark.toBuilder());
+            stopFirst(slot, mark.toBuilder());
         }
     }
 
+    /** Whether the task has got no address in networks in which the old task has one. */
+    private boolean lacksOnlyItsAddress(Task waiting, Task old) {
+        var before = state.revision(old);
+        var after = state.revision(waiting);
+        return waiting.getStatus().getState() == TaskState.TASK_NEW
+                && old.getNetworksCount() > 0
+                && networks(before).containsAll(networks(after))
+                && (before.getEndpoint().getPortsCount() > 0
+                        || after.getEndpoint().getPortsCount() == 0);
+    }
+
+    private static List<String> networks(ServiceRevision revision) {
+        return revision.getTask().getNetworksList().stream()
+                .map(NetworkAttachmentConfig::getTarget)
+                .toList();
+    }
+
     private void replace(SlotTasks slot, TaskUpdate.Builder mark) {
-        var old = slot.furthest();
-        mark.setAdded(old.isEmpty());
-        var living = new SlotTasks(slot.slot(), slot.living()).furthest();
+        mark.setAdded(slot.furthest().isEmpty());
+        var living = serving(slot).or(() -> new SlotTasks(slot.slot(), slot.living()).furthest());
         if (!startsFirst
                 || living.filter(task -> !fitsBeside(task) && room.isInPlaceOf(task))
                         .isPresent()) {
-            stopFirst(slot, old, mark);
+            stopFirst(slot, mark);
             return;
         }
         var task = newTask(slot, mark);
         // Only one old task is kept until the new one runs: the task that serves, or is closest to serving.
         living.ifPresent(kept -> {
             task.setReplaces(kept.getId());
-            of(slot.slot()).update(kept.toBuilder().setSuccessor(task.getId()).build());
+            of(slot.slot())
+                    .update(kept.toBuilder()
+                            .setSuccessor(task.getId())
+                            .clearStopsFirstSince()
+                            .build());
         });
-        slot.living().stream()
-                .filter(other -> !living.equals(Optional.of(other)))
-                .forEach(other -> of(slot.slot()).update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
+        stopAllBut(slot, living);
         of(slot.slot()).create(task.build());
     }
 
-    private void stopFirst(SlotTasks slot, Optional<Task> old, TaskUpdate.Builder mark) {
+    private void stopFirst(SlotTasks slot, TaskUpdate.Builder mark) {
         var task = newTask(slot, mark);
-        slot.living().forEach(other -> of(slot.slot()).update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
-        old.ifPresent(leaving -> NewTasks.after(task, leaving, now));
+        var kept = serving(slot).filter(old -> StopFirst.canWait(state, old));
+        kept.ifPresent(old -> of(slot.slot()).update(StopFirst.waitingFor(old, task.getId(), now)));
+        stopAllBut(slot, kept);
+        kept.or(slot::furthest).ifPresent(leaving -> NewTasks.after(task, leaving, now));
         of(slot.slot()).create(task.build());
+    }
+
+    /** The task that users count on: it runs, or is about to run again after a restart or a move. */
+    private static Optional<Task> serving(SlotTasks slot) {
+        return slot.tasks().stream()
+                .filter(task -> TaskStates.active(task) && SlotTasks.hasStarted(task) && !SlotTasks.isPlaceless(task))
+                .max(Comparator.comparingInt(
+                        task -> TaskStates.order(task.getStatus().getState())));
+    }
+
+    private void stopAllBut(SlotTasks slot, Optional<Task> kept) {
+        slot.living().stream().filter(task -> !kept.equals(Optional.of(task))).forEach(task -> stop(slot, task));
+    }
+
+    private void stop(SlotTasks slot, Task task) {
+        of(slot.slot()).update(NewTasks.desire(task, TaskState.TASK_SHUTDOWN));
     }
 
     private Task.Builder newTask(SlotTasks slot, TaskUpdate.Builder mark) {
@@ -138,7 +204,7 @@ final class SlotChanges {
                 .filter(task -> !task.getId().equals(kept.getId()))
                 // Two up-to-date tasks: one is leaving its node, and stays until the other runs.
                 .filter(task -> SlotTasks.isDirty(state, service, task) || !slot.isMoving())
-                .forEach(old -> of(slot.slot()).update(NewTasks.desire(old, TaskState.TASK_SHUTDOWN)));
+                .forEach(old -> stop(slot, old));
     }
 
     private ChangeSetBuilder of(Slot slot) {

@@ -1,9 +1,8 @@
 package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.api.TaskUpdate;
+import dev.muster.manager.orchestrator.slot.SlotTasks;
 import java.time.Instant;
 
 /**
@@ -23,7 +22,7 @@ record SlotProgress(String taskId, TaskUpdate mark, Stage stage, Instant since, 
         RAN,
         /** Its task failed, before it ran or while it was watched. */
         FAILED,
-        /** The slot needs no more work: something other than the update stopped its task. */
+        /** The slot needs no more work: something other than the update stopped its task, or it was to complete and has. */
         LEFT
     }
 
@@ -33,9 +32,7 @@ record SlotProgress(String taskId, TaskUpdate mark, Stage stage, Instant since, 
     }
 
     static SlotProgress waiting(Task task, TaskUpdate mark, Instant now, boolean alone) {
-        boolean placeless = TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
-                && !task.getStatus().getErr().isEmpty();
-        return new SlotProgress(task.getId(), mark, Stage.WAITING, now, placeless, alone);
+        return new SlotProgress(task.getId(), mark, Stage.WAITING, now, SlotTasks.isPlaceless(task), alone);
     }
 
     /** Whether waiting costs the service nothing: no task ran in the slot, and there is no node for the new one. */

@@ -20,9 +20,11 @@ final class UpdatableSlots {
     /** The slots, in order; empty while there are more than the service wants: it is scaled down first. */
     static Optional<Map<Slot, SlotTasks>> of(ClusterState state, Service service) {
         var mode = Mode.of(service);
+        var constraints = constraints(service);
         var slots = new TreeMap<Slot, SlotTasks>();
         for (var slot : SlotTasks.all(state, service)) {
-            boolean usable = !mode.perNode() || isOnUsableNode(state, service, slot);
+            boolean usable =
+                    !mode.perNode() || isUsable(state, constraints, slot.slot().nodeId());
             if (usable && slot.isHeld(service)) {
                 slots.put(slot.slot(), slot);
             }
@@ -34,16 +36,16 @@ final class UpdatableSlots {
     }
 
     /**
-     * Whether a replica still has to be created in a spent slot. Only a rollback needs that: during a rollback, such
-     * slots do not count as held.
+     * Whether a task still has to be created: the service was scaled up, has new nodes, or rolls back into a spent slot.
      */
     static boolean lacksReplicas(ClusterState state, Service service, Map<Slot, SlotTasks> held) {
         if (Mode.of(service) == Mode.REPLICATED) {
             return Long.compareUnsigned(held.size(), Mode.replicas(service)) < 0;
         }
-        return SlotTasks.all(state, service).stream()
-                .anyMatch(
-                        slot -> slot.isSpent(service) && !slot.isHeld(service) && isOnUsableNode(state, service, slot));
+        var constraints = constraints(service);
+        return state.nodes().keySet().stream()
+                .anyMatch(node ->
+                        !held.containsKey(Slot.global(service.getId(), node)) && isUsable(state, constraints, node));
     }
 
     /** Whether nothing can be outdated: a cheap answer for most services, most of the time. */
@@ -60,14 +62,17 @@ final class UpdatableSlots {
     }
 
     /**
-     * Whether the slot's node can be used. If not, the global orchestrator stops the task or, on a paused node, leaves
+     * Whether the node can be used. If not, the global orchestrator stops the task or, on a paused node, leaves
      * it as it is.
      */
-    private static boolean isOnUsableNode(ClusterState state, Service service, SlotTasks slot) {
-        var node = state.node(slot.slot().nodeId());
+    private static boolean isUsable(ClusterState state, Constraints constraints, String nodeId) {
+        var node = state.node(nodeId);
         return !NodeStanding.evicts(node)
                 && node.orElseThrow().getSpec().getAvailability() == Availability.AVAILABILITY_ACTIVE
-                && Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList())
-                        .matches(node.orElseThrow());
+                && constraints.matches(node.orElseThrow());
+    }
+
+    private static Constraints constraints(Service service) {
+        return Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
     }
 }

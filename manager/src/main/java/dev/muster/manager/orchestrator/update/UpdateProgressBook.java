@@ -3,10 +3,12 @@ package dev.muster.manager.orchestrator.update;
 import dev.muster.api.Service;
 import dev.muster.api.SlotUpdate;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskUpdate;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateProgress;
+import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
@@ -68,7 +70,8 @@ final class UpdateProgressBook {
     static UpdateProgressBook read(
             ClusterState state, Service service, Map<Slot, SlotTasks> slots, UpdateSettings settings, Instant now) {
         var stored = isAbout(service) ? service.getUpdateProgress() : UpdateProgress.getDefaultInstance();
-        var reader = new Reader(state, service, settings, now, stored.getRun());
+        var reader =
+                new Reader(state, service, settings, now, stored.getRun(), Dependencies.isToComplete(state, service));
         var listed = new HashMap<Slot, SlotUpdate>();
         stored.getSlotsList()
                 .forEach(entry -> listed.put(new Slot(service.getId(), entry.getSlot(), entry.getNodeId()), entry));
@@ -107,6 +110,11 @@ final class UpdateProgressBook {
                 .toList();
     }
 
+    /** The number of slots whose tasks have failed, whatever the failure action. */
+    long failedSlots() {
+        return count(progress -> progress.stage() == Stage.FAILED);
+    }
+
     boolean failedTooOften() {
         int failures = failures().size();
         return failures > 0 && (float) failures / Math.max(stored.getSlotsTotal(), 1) > settings.maxFailureRatio();
@@ -142,6 +150,15 @@ final class UpdateProgressBook {
                 .min(Instant::compareTo);
     }
 
+    /** When the next slot whose task has left may be begun again. */
+    Optional<Instant> nextRetry(Instant now) {
+        return begun.values().stream()
+                .filter(progress -> progress.stage() == Stage.LEFT)
+                .map(progress -> progress.since().plus(settings.longestWatch()))
+                .filter(free -> free.isAfter(now))
+                .min(Instant::compareTo);
+    }
+
     /** Until when the most recently started task is monitored; empty if none has run. */
     Optional<Instant> watchedUntil() {
         return begun.values().stream()
@@ -154,8 +171,13 @@ final class UpdateProgressBook {
         return begun.values().stream().filter(which).count();
     }
 
-    /** Reads one slot after the other. */
-    private record Reader(ClusterState state, Service service, UpdateSettings settings, Instant now, long run) {
+    /**
+     * Reads one slot after the other.
+     *
+     * @param toComplete whether other services wait for the tasks to complete: they are then watched until they end
+     */
+    private record Reader(
+            ClusterState state, Service service, UpdateSettings settings, Instant now, long run, boolean toComplete) {
         Optional<SlotProgress> read(SlotTasks slot, Optional<SlotUpdate> listed) {
             var noted = slot.tasks().stream()
                     .filter(task -> task.hasUpdate() && task.getUpdate().getRun() == run)
@@ -174,13 +196,16 @@ final class UpdateProgressBook {
         }
 
         private SlotProgress progress(SlotTasks slot, Task task, TaskUpdate mark) {
+            if (toComplete && task.getStatus().getState() == TaskState.TASK_COMPLETE) {
+                return SlotProgress.over(task, mark, Stage.LEFT, RestartRule.ended(task));
+            }
             if (mark.hasRanAt()) {
                 var ranAt = Timestamps.instant(mark.getRanAt());
                 boolean failed = SlotTasks.endedByItself(task)
                         && !RestartRule.ended(task).isAfter(ranAt.plus(settings.monitor()));
                 return SlotProgress.over(task, mark, failed ? Stage.FAILED : Stage.RAN, ranAt);
             }
-            if (TaskStates.up(task)) {
+            if (TaskStates.up(task) && !toComplete) {
                 var ran = mark.toBuilder().setRanAt(Timestamps.of(now)).build();
                 return SlotProgress.over(task, ran, Stage.RAN, now);
             }

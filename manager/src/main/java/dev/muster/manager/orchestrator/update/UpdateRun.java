@@ -1,6 +1,9 @@
 package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Service;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskUpdate;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateProgress;
@@ -8,6 +11,7 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.loop.Reason;
+import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
 import dev.muster.manager.revision.SpecChange;
@@ -15,6 +19,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Slot;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +31,9 @@ import java.util.random.RandomGenerator;
  * One step of one service's update, from one look at the state. An update takes outdated slots one after the other, as
  * many at a time as its parallelism; a slot is done when its new task runs or has ended, and its place is free again
  * after the delay. A task that fails before it runs, or soon after, counts as a failure; too many failures pause the
- * update or roll it back. A task that cannot be placed is waited for without limit. Running tasks stay as long as the
+ * update or roll it back. A task that cannot be placed is waited for without limit: the update is complete only
+ * when each slot has a running task of the new version, or a failure that the settings allow.
+ * Running tasks stay as long as the
  * service waits for another service, which the status names. The service itself is written when the update begins and
  * when it ends, so that users can change it in between. Used once, one thread.
  */
@@ -38,6 +45,9 @@ final class UpdateRun {
 
     /** Slots begun in one pass. */
     private static final int MAX_BEGUN = 200;
+
+    /** How soon to look again while another loop has tasks to create: their nodes may go instead. */
+    private static final Duration REVIEW = Duration.ofSeconds(5);
 
     private final ClusterState state;
     private final Service service;
@@ -101,12 +111,58 @@ final class UpdateRun {
         }
         var obstacle = dirty.isEmpty() ? Optional.<String>empty() : Dependencies.obstacle(state, service);
         boolean more = beginSlots(book, dirty, obstacle.isPresent());
-        boolean under = more || book.open() > 0 || (rollback && UpdatableSlots.lacksReplicas(state, service, slots));
-        if (!under) {
+        if (!more && isDone(book, slots)) {
             return complete(book);
         }
+        book.nextRetry(now).ifPresent(retry -> decision = decision.orWakeAt(retry));
         var status = waiting(service.getUpdateStatus(), more ? obstacle : Optional.empty());
         return status.equals(service.getUpdateStatus()) ? decided() : write(status, service.getUpdateProgress());
+    }
+
+    /** Whether no slot has to be waited for any more. Begins to watch the slots that are not known to work. */
+    private boolean isDone(UpdateProgressBook book, Map<Slot, SlotTasks> slots) {
+        boolean done = true;
+        int watched = 0;
+        for (var slot : slots.values()) {
+            var progress = book.bySlot().get(slot.slot());
+            if (progress != null) {
+                done &= isDone(slot, progress);
+            } else if (slot.isAlive() && slot.living().stream().noneMatch(TaskStates::up)) {
+                done = false;
+                if (watched++ < MAX_BEGUN) {
+                    watch(slot);
+                }
+            }
+        }
+        if (done && UpdatableSlots.lacksReplicas(state, service, slots)) {
+            decision = decision.orWakeAt(now.plus(REVIEW));
+            return false;
+        }
+        return done;
+    }
+
+    private boolean isDone(SlotTasks slot, SlotProgress progress) {
+        return switch (progress.stage()) {
+            case WAITING -> false;
+            case FAILED -> true;
+            case RAN, LEFT ->
+                !slot.isDirty(state, service)
+                        && slot.living().stream()
+                                .noneMatch(task ->
+                                        TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED));
+        };
+    }
+
+    /** Counts a task that another loop has created as a task of this update, so that its failure counts too. */
+    private void watch(SlotTasks slot) {
+        var task = slot.living().getLast();
+        var startedAt = Timestamps.instant(service.getUpdateStatus().getStartedAt());
+        if (!TaskStates.ended(task) || !RestartRule.ended(task).isBefore(startedAt)) {
+            var mark = TaskUpdate.newBuilder()
+                    .setRun(service.getUpdateProgress().getRun())
+                    .setAdded(true);
+            changes.note(slot.slot(), task, mark.build());
+        }
     }
 
     /** The status with the obstacle appended to its message, or removed from it. */
@@ -143,6 +199,11 @@ final class UpdateRun {
                 .toList();
     }
 
+    /** Whether nothing runs in the slot, and nothing is about to run again. */
+    private static boolean isIdle(SlotTasks slot) {
+        return slot.furthest().isEmpty() && slot.living().stream().noneMatch(SlotTasks::hasStarted);
+    }
+
     /**
      * Begins outdated slots while there is room. Returns whether some are left.
      *
@@ -151,8 +212,7 @@ final class UpdateRun {
      */
     private boolean beginSlots(UpdateProgressBook book, List<SlotTasks> dirty, boolean waits) {
         var left = open(book, dirty);
-        var open =
-                waits ? left.stream().filter(slot -> slot.furthest().isEmpty()).toList() : left;
+        var open = waits ? left.stream().filter(UpdateRun::isIdle).toList() : left;
         long busy = book.busy(now);
         int begun = 0;
         while (begun < open.size() && begun < MAX_BEGUN && settings.hasRoom(busy)) {
@@ -161,6 +221,15 @@ final class UpdateRun {
             busy++;
         }
         if (begun < open.size()) {
+            if (settings.parallelism() != 0) {
+                open.stream()
+                        .skip(begun)
+                        .limit(
+                                Long.compareUnsigned(settings.parallelism(), MAX_BEGUN) < 0
+                                        ? settings.parallelism()
+                                        : MAX_BEGUN)
+                        .forEach(changes::pullAhead);
+            }
             book.nextFree(now).ifPresent(free -> decision = decision.orWakeAt(free));
         }
         return !left.isEmpty();
@@ -201,11 +270,15 @@ final class UpdateRun {
         if (until.isPresent() && now.isBefore(until.get())) {
             return decided().orWakeAt(until.get());
         }
+        long failed = book.failedSlots();
         return write(
                 service.getUpdateStatus().toBuilder()
                         .setState(rollback ? UpdateStatus.State.ROLLBACK_COMPLETED : UpdateStatus.State.COMPLETED)
                         .setCompletedAt(Timestamps.of(now))
-                        .setMessage(rollback ? "rollback completed" : "update completed")
+                        .setMessage((rollback ? "rollback completed" : "update completed")
+                                + (failed == 0
+                                        ? ""
+                                        : "; " + failed + (failed == 1 ? " task has" : " tasks have") + " failed"))
                         .build(),
                 service.getUpdateProgress());
     }

@@ -76,7 +76,9 @@ final class StateRules implements History.Observer {
             return;
         }
         for (var slot : SlotTasks.all(state, service)) {
-            if (slot.living().size() > mostInSlot(service)) {
+            // A successor may be prepared beside a task that stops first.
+            boolean preparing = slot.living().stream().anyMatch(Task::hasStopsFirstSince);
+            if (slot.living().size() > (preparing ? 2 : mostInSlot(service))) {
                 throw new Violation(
                         Rule.SLOTS,
                         slot.living().size() + " tasks live in " + slot.slot() + ": "

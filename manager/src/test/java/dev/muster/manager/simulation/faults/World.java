@@ -124,6 +124,7 @@ final class World {
                 .setHostname(name)
                 .setPlatform(Platform.newBuilder().setOs("linux").setArchitecture("x86_64"))
                 .setResources(RandomSpecs.ofNode())
+                .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
                 .build();
     }
 

@@ -1,0 +1,120 @@
+package dev.muster.manager.orchestrator.slot;
+
+import dev.muster.api.Network;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateStatus;
+import dev.muster.manager.dependency.Dependencies;
+import dev.muster.manager.placement.FailureMemory;
+import dev.muster.manager.state.ClusterState;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Creates the tasks that replace crashed, lost and moved ones. A replacement has the service's current revision, unless
+ * an update to it has not produced a running task yet: that revision may not work, or may need a migration that has not
+ * completed. The replacement then has the revision of the task that it replaces, and the update deals with it later.
+ * Caches its results; one thread, one pass.
+ */
+public final class Replacements {
+    private final ClusterState state;
+    private final RandomGenerator random;
+    private final Instant now;
+    private final Map<String, Boolean> unproven = new HashMap<>();
+
+    public Replacements(ClusterState state, RandomGenerator random, Instant now) {
+        this.state = state;
+        this.random = random;
+        this.now = now;
+    }
+
+    /**
+     * The task that replaces another one in its slot. It inherits the restart and failure history if both have the same
+     * revision.
+     */
+    public Task.Builder of(Service service, Task earlier) {
+        var task = resuming(NewTasks.of(service, random, now), service, earlier).setSlot(earlier.getSlot());
+        if (Mode.of(service).perNode()) {
+            task.setNodeId(earlier.getNodeId());
+        }
+        if (earlier.getRevision() != task.getRevision()) {
+            return task;
+        }
+        task.addAllFailures(FailureMemory.handedOn(earlier, now));
+        return earlier.hasRestarts() ? task.setRestarts(earlier.getRestarts()) : task;
+    }
+
+    /** The same task, to start at this time or later: after the slot's old task if that still runs, else after this one. */
+    public Task.Builder after(Service service, Task earlier, Instant notBefore) {
+        var leaving =
+                SlotTasks.around(state, service, earlier).waitingBeside(earlier).orElse(earlier);
+        return NewTasks.after(of(service, earlier), leaving, notBefore);
+    }
+
+    /** Gives a new task the revision with which the earlier task's work goes on, and frees it from dependencies. */
+    public Task.Builder resuming(Task.Builder task, Service service, Task earlier) {
+        if (!SlotTasks.hasStarted(earlier)) {
+            return task;
+        }
+        if (keepsRevision(service, earlier)) {
+            return task.setRevision(earlier.getRevision()).setResumes(true);
+        }
+        return task.setResumes(!SlotTasks.isDirty(state, service, earlier) || !isUnproven(service));
+    }
+
+    /** The successors of this task that do not run. If the task is replaced otherwise, they have to stop. */
+    public List<Task> successors(Service service, Task task) {
+        return task.getSuccessor().isEmpty()
+                ? List.of()
+                : SlotTasks.around(state, service, task).living().stream()
+                        .filter(other -> !other.getId().equals(task.getId()) && !TaskStates.up(other))
+                        .toList();
+    }
+
+    /** The successors that an update has created in vain, and that are no replacement: they have no node, or have failed. */
+    public List<Task> stuckBeside(Service service, Task task) {
+        return successors(service, task).stream()
+                .filter(other -> other.getRevision() != task.getRevision() && keepsRevision(service, task))
+                .filter(other -> SlotTasks.isPlaceless(other)
+                        || TaskStates.ended(other)
+                        || other.getRestarts().getTotal() > 0)
+                .toList();
+    }
+
+    private boolean keepsRevision(Service service, Task task) {
+        return SlotTasks.hasStarted(task)
+                && SlotTasks.isDirty(state, service, task)
+                && isUnproven(service)
+                && canBeCreated(state.revision(task).getTask());
+    }
+
+    private boolean isUnproven(Service service) {
+        return unproven.computeIfAbsent(service.getId(), _ -> {
+            var update = service.getUpdateStatus().getState();
+            boolean open = update == UpdateStatus.State.UPDATING
+                    || update == UpdateStatus.State.PAUSED
+                    || Dependencies.obstacle(state, service).isPresent();
+            return open
+                    && state.slots(service.getId()).values().stream()
+                            .flatMap(slot -> slot.values().stream())
+                            .noneMatch(task -> task.getRevision() == service.getRevision() && TaskStates.up(task));
+        });
+    }
+
+    /** Users may remove what only an earlier revision refers to. */
+    private boolean canBeCreated(TaskSpec spec) {
+        return spec.getContainer().getSecretsList().stream()
+                        .allMatch(used -> state.secret(used.getSecretId()).isPresent())
+                && spec.getContainer().getConfigsList().stream()
+                        .allMatch(used -> state.config(used.getConfigId()).isPresent())
+                && spec.getNetworksList().stream()
+                        .noneMatch(used -> state.network(used.getTarget())
+                                .map(Network::getPendingDelete)
+                                .orElse(true));
+    }
+}
