@@ -19,7 +19,8 @@ import java.util.TreeMap;
 /**
  * Tracks how far a service has converged to its spec. There is one instance per wait; it receives snapshots in order,
  * each with its monotonic time. Replicated and global services converge when all tasks have been running for the
- * monitor period; jobs converge when all tasks are complete.
+ * monitor period, and their update has ended. Jobs converge when all tasks are complete, and so do services that others
+ * wait for to complete. An update that was rolled back is a failure.
  */
 final class Convergence {
 
@@ -41,10 +42,25 @@ final class Convergence {
     private Optional<Long> stableSinceNanos = Optional.empty();
     private boolean brokeOff;
     private Optional<String> rollback = Optional.empty();
+    private String rollbackCause = "";
+    private boolean toComplete;
+
+    /** Whether the state of the service's update is about the awaited change, and not about an earlier one. */
+    private boolean changed;
+
+    Convergence(boolean changed) {
+        this.changed = changed;
+    }
+
+    /** Called if another service waits for this one to complete: tasks that run are not enough then. */
+    void expectCompletion() {
+        toComplete = true;
+    }
 
     View look(Snapshot now, long nanos) {
+        changed |= now.service().getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
         View view = progress(now, nanos);
-        Optional<View.End> end = view.end().or(() -> lostCause.judge(now, nanos));
+        Optional<View.End> end = view.end().or(() -> lostCause.judge(now, nanos, toComplete));
         List<View.Line> lines = new ArrayList<>(view.lines());
         now.notes().forEach(note -> lines.add(new View.Line("note", note)));
         return new View(lines, view.converged(), end);
@@ -60,45 +76,79 @@ final class Convergence {
         if (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob()) {
             return job(now);
         }
+        if (toComplete) {
+            return completion(now);
+        }
         List<View.Line> lines = new ArrayList<>();
         boolean running = service.getSpec().hasGlobal() ? global(now, lines) : replicated(now, lines);
-        Optional<View.End> end = update(service, running, lines);
+        Optional<View.End> end = update(now, lines);
         if (end.isPresent()) {
             return new View(lines, running, end);
         }
-        return verify(service, running, nanos, lines);
+        return verify(now, running, nanos, lines);
+    }
+
+    /** The progress of a service that is to complete. Its tasks may be tried again although their update is paused. */
+    private View completion(Snapshot now) {
+        View view = job(now);
+        Optional<View.End> update = update(now, new ArrayList<>());
+        if (now.isUpdating() || (update.isPresent() && isRolledBack(now.service()))) {
+            return new View(view.lines(), false, update);
+        }
+        boolean resting = now.tasks().stream().noneMatch(TaskStates::active)
+                && now.tasks().stream().anyMatch(Convergence::isComplete);
+        return new View(view.lines(), view.converged(), view.end().or(() -> update.filter(_ -> resting)));
     }
 
     /** Evaluates the state of a rolling update. */
-    private Optional<View.End> update(Service service, boolean converged, List<View.Line> lines) {
+    private Optional<View.End> update(Snapshot now, List<View.Line> lines) {
+        Service service = now.service();
         UpdateStatus status = service.getUpdateStatus();
         return switch (status.getState()) {
-            case PAUSED -> failed(service, "service update paused: ");
-            case ROLLBACK_PAUSED -> failed(service, "service rollback paused: ");
+            case PAUSED -> paused(now, "service update paused: ");
+            case ROLLBACK_PAUSED -> paused(now, "service rollback paused: ");
             case ROLLBACK_STARTED -> {
+                rollbackCause = ": " + status.getMessage();
                 rollback = Optional.of("rollback: " + status.getMessage());
                 lines.add(new View.Line("rollback", status.getMessage()));
                 yield Optional.empty();
             }
             case ROLLBACK_COMPLETED -> {
-                if (rollback.isPresent()) {
-                    rollback = Optional.of("rollback: " + status.getMessage());
-                }
-                yield Optional.empty();
+                rollback = rollback.map(_ -> "rollback: " + status.getMessage());
+                yield changed && isRolledBack(service)
+                        ? Optional.of(new View.End.Failed(
+                                "service rolled back" + rollbackCause + "\nSee `muster service ps --no-trunc "
+                                        + service.getSpec().getAnnotations().getName() + "`.",
+                                Optional.empty()))
+                        : Optional.empty();
             }
-            case COMPLETED -> converged ? Optional.empty() : Optional.of(new View.End.Done(""));
-            case UNKNOWN, UPDATING, UNRECOGNIZED -> Optional.empty();
+            // An update may complete with failed tasks, and tasks may be lost afterwards.
+            case UNKNOWN, UPDATING, COMPLETED, UNRECOGNIZED -> Optional.empty();
         };
     }
 
-    private static Optional<View.End> failed(Service service, String what) {
-        List<String> failed = service.getUpdateProgress().getFailedTasksList();
-        return Optional.of(new View.End.Failed(
-                what + service.getUpdateStatus().getMessage(),
-                failed.isEmpty() ? Optional.empty() : Optional.of(failed.getLast())));
+    /** Whether the managers have undone a failed update. A rollback that a user asks for leaves a previous spec. */
+    private static boolean isRolledBack(Service service) {
+        return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_COMPLETED
+                && !service.hasPreviousSpec();
     }
 
-    private View verify(Service service, boolean running, long nanos, List<View.Line> lines) {
+    private static Optional<View.End> paused(Snapshot now, String what) {
+        Optional<String> failed =
+                now.service().getUpdateProgress().getFailedTasksList().stream().reduce((_, last) -> last);
+        String reason = now.tasks().stream()
+                .filter(task -> failed.equals(Optional.of(task.getId())))
+                .map(task -> task.getStatus().getErr())
+                .filter(error -> !error.isEmpty())
+                .map(error -> ": " + error)
+                .findFirst()
+                .orElse("");
+        return Optional.of(
+                new View.End.Failed(what + now.service().getUpdateStatus().getMessage() + reason, failed));
+    }
+
+    private View verify(Snapshot now, boolean running, long nanos, List<View.Line> lines) {
+        Service service = now.service();
         if (!running) {
             if (stableSinceNanos.isPresent()) {
                 brokeOff = true;
@@ -113,7 +163,11 @@ final class Convergence {
             stableSinceNanos = Optional.of(nanos);
         }
         Duration left = monitor(service).minusNanos(nanos - stableSinceNanos.get());
-        if (left.isNegative() || left.isZero()) {
+        if (!left.isPositive() && awaitsUpdate(now)) {
+            lines.add(new View.Line("verify", "Waiting for the update to end..."));
+            return new View(lines, true, Optional.empty());
+        }
+        if (!left.isPositive()) {
             lines.add(new View.Line("verify", "Service " + service.getId() + " converged"));
             return new View(lines, true, Optional.of(new View.End.Done(rollback.orElse(""))));
         }
@@ -121,6 +175,26 @@ final class Convergence {
         String wait = "Waiting " + seconds + " seconds to verify that tasks are stable...";
         lines.add(new View.Line("verify", wait));
         return new View(lines, true, Optional.empty());
+    }
+
+    /**
+     * Whether to wait for the managers' judgement of an update. They watch the last task for the whole delay, which may
+     * be hours, so a long delay is not waited for. But only they know whether a global service has all its tasks.
+     */
+    private static boolean awaitsUpdate(Snapshot now) {
+        var spec = now.service().getSpec();
+        boolean back = now.service().getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED;
+        UpdateConfig config = back ? spec.getRollback() : spec.getUpdate();
+        Duration monitor = Durations.positive(config.getMonitor(), DEFAULT_MONITOR);
+        return now.isUpdating()
+                && (spec.hasGlobal()
+                        || isUndoing(now.service())
+                        || Durations.duration(config.getDelay()).compareTo(monitor) < 0);
+    }
+
+    private static boolean isUndoing(Service service) {
+        return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED
+                && !service.hasPreviousSpec();
     }
 
     private static Duration monitor(Service service) {
@@ -219,7 +293,8 @@ final class Convergence {
     }
 
     private View job(Snapshot now) {
-        boolean replicated = now.service().getSpec().hasReplicatedJob();
+        var spec = now.service().getSpec();
+        boolean replicated = !spec.hasGlobal() && !spec.hasGlobalJob();
         long iteration = now.service().getJobStatus().getIteration();
         List<Task> tasks = now.tasks().stream()
                 .filter(task -> task.getJobIteration() == iteration)
@@ -234,10 +309,13 @@ final class Convergence {
                 new TreeMap<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
         tasks.forEach(task -> places.merge(
                 replicated ? Long.toString(task.getSlot()) : task.getNodeId(), task, Convergence::further));
-        var job = now.service().getSpec().getReplicatedJob();
-        long concurrent = Replicas.maxConcurrent(job);
-        long total = !replicated ? places.size() : Replicas.totalCompletions(job);
-        long complete = tasks.stream().filter(Convergence::isComplete).count();
+        long total = replicated ? Replicas.slots(spec) : places.size();
+        long concurrent = spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : total;
+        long complete = tasks.stream()
+                .filter(Convergence::isComplete)
+                .map(task -> replicated ? Long.toString(task.getSlot()) : task.getNodeId())
+                .distinct()
+                .count();
         long active = tasks.stream().filter(TaskStates::active).count();
         long desired = replicated ? Math.min(concurrent, total - complete) : total - complete;
         lines.add(
@@ -245,7 +323,8 @@ final class Convergence {
         lines.add(new View.Line("active tasks", active + " out of " + Math.max(0, desired) + " tasks"));
         if (total <= MOST_JOB_BARS) {
             places.forEach((place, task) -> {
-                String title = replicated ? (Long.parseLong(place) + 1) + "/" + total : place;
+                String title =
+                        replicated ? (Long.parseLong(place) + (spec.hasReplicatedJob() ? 1 : 0)) + "/" + total : place;
                 lines.add(new View.Line(title, jobState(task)));
             });
         }

@@ -1,7 +1,11 @@
 package dev.muster.cli.progress;
 
+import dev.muster.api.Dependency;
+import dev.muster.api.Names;
+import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.stack.grammar.GoDuration;
 import java.time.Duration;
@@ -9,10 +13,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The progress of one of several services, with its latest view. */
 final class Course {
@@ -22,20 +32,38 @@ final class Course {
 
     private final String name;
     private final boolean unchanged;
-    private final Convergence convergence = new Convergence();
+    private final Convergence convergence;
     private View last = new View(List.of(), false, Optional.empty());
     private String trouble = "";
     private String notes = "";
+    private List<Dependency> awaited = List.of();
+
+    /** Whether no task runs or is about to. */
+    private boolean idle;
 
     /**
      * Starts to track a service.
      *
      * @param unchanged whether the service is unchanged: its running tasks then need not prove again that they are
-     *     stable, and an earlier run of a job counts as finished
+     *     stable
      */
     Course(String name, boolean unchanged) {
         this.name = name;
         this.unchanged = unchanged;
+        this.convergence = new Convergence(!unchanged);
+    }
+
+    /** Takes note of what another service needs from this one. */
+    void neededBy(Service other) {
+        if (other.getSpec().getDependenciesList().stream()
+                .anyMatch(
+                        dependency -> is(dependency) && dependency.getCondition() == Dependency.Condition.COMPLETED)) {
+            convergence.expectCompletion();
+        }
+    }
+
+    private boolean is(Dependency dependency) {
+        return Names.key(dependency.getService()).equals(Names.key(name));
     }
 
     void look(Snapshot now, long nanos, Instant clock) {
@@ -47,14 +75,14 @@ final class Course {
                 .max(Comparator.comparing(status -> Timestamps.instant(status.getTimestamp())))
                 .map(status -> status.getErr().replace('\n', ' '))
                 .orElse("");
-        if (unchanged && (isJob(now) || (last.converged() && hasRunLong(now, clock)))) {
+        awaited = now.awaited();
+        idle = now.tasks().stream().noneMatch(TaskStates::active);
+        if (trouble.isEmpty() && now.isUpdating() && !awaited.isEmpty()) {
+            trouble = now.service().getUpdateStatus().getMessage();
+        }
+        if (unchanged && last.converged() && !now.isUpdating() && !failed() && hasRunLong(now, clock)) {
             last = new View(last.lines(), true, Optional.of(new View.End.Done("unchanged")));
         }
-    }
-
-    private static boolean isJob(Snapshot now) {
-        var spec = now.service().getSpec();
-        return spec.hasReplicatedJob() || spec.hasGlobalJob();
     }
 
     private static boolean hasRunLong(Snapshot now, Instant clock) {
@@ -71,6 +99,21 @@ final class Course {
 
     boolean done() {
         return last.end().filter(View.End.Done.class::isInstance).isPresent();
+    }
+
+    private boolean failed() {
+        return ended() && !done();
+    }
+
+    /** The failed service for which this one waits, directly or through others. */
+    private Optional<Course> blocker(List<Course> all, Set<Course> seen) {
+        if (ended() || !seen.add(this)) {
+            return Optional.empty();
+        }
+        return awaited.stream()
+                .flatMap(dependency -> all.stream().filter(other -> other.is(dependency)))
+                .flatMap(other -> other.failed() ? Stream.of(other) : other.blocker(all, seen).stream())
+                .findFirst();
     }
 
     /** Called when another service has come up: many services fail until a service that they need is running. */
@@ -96,22 +139,31 @@ final class Course {
     }
 
     /**
-     * Combines the views of several services.
+     * Combines the views of several services. The wait ends when each service has a result or waits for a failed one.
+     * It ends immediately if a service that others wait for has failed and is not tried again.
      *
      * @param reason gives the final message for a failure
      */
     static View together(List<Course> courses, Function<View.End.Failed, String> reason) {
         List<View.Line> lines = courses.stream().map(Course::line).toList();
         boolean converged = courses.stream().allMatch(course -> course.last.converged());
-        if (!courses.stream().allMatch(Course::ended)) {
+        Map<Course, Course> blockers = new HashMap<>();
+        courses.forEach(
+                course -> course.blocker(courses, new HashSet<>()).ifPresent(blocker -> blockers.put(course, blocker)));
+        if (blockers.values().stream().noneMatch(blocker -> blocker.idle)
+                && !courses.stream().allMatch(course -> course.ended() || blockers.containsKey(course))) {
             return new View(lines, converged, Optional.empty());
         }
         List<String> failed = new ArrayList<>();
         for (Course course : courses) {
-            if (course.last.end().orElseThrow() instanceof View.End.Failed end) {
+            if (course.last.end().orElse(null) instanceof View.End.Failed end) {
                 failed.add(course.name + ": " + reason.apply(end));
             }
         }
+        courses.stream()
+                .filter(blockers::containsKey)
+                .forEach(course -> failed.add(course.name + ": waits for "
+                        + Objects.requireNonNull(blockers.get(course)).name + ", which has failed"));
         View.End end = failed.isEmpty()
                 ? new View.End.Done("")
                 : new View.End.Failed(String.join("\n", failed), Optional.empty());

@@ -1,12 +1,12 @@
 package dev.muster.cli.progress;
 
+import dev.muster.api.Replicas;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.api.UpdateStatus;
 import dev.muster.cli.task.TaskTable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,10 +63,13 @@ final class LostCause {
         forgiving = true;
     }
 
-    /** The result, if further waiting is useless. A rolling update is judged separately. */
-    Optional<View.End> judge(Snapshot now, long nanos) {
-        UpdateStatus.State update = now.service().getUpdateStatus().getState();
-        if (update == UpdateStatus.State.UPDATING || update == UpdateStatus.State.ROLLBACK_STARTED) {
+    /**
+     * The result, if further waiting is useless. A rolling update is judged separately.
+     *
+     * @param toComplete whether the tasks are meant to end, like those of a job
+     */
+    Optional<View.End> judge(Snapshot now, long nanos, boolean toComplete) {
+        if (now.isUpdating()) {
             return Optional.empty();
         }
         if (forgiving) {
@@ -77,7 +80,7 @@ final class LostCause {
             earlierRestarts.clear();
             forgiving = false;
         }
-        boolean job = isJob(now.service());
+        boolean job = toComplete || isJob(now.service());
         Map<String, List<Task>> places = byPlace(now);
         for (var place : places.entrySet()) {
             List<Task> tasks = place.getValue();
@@ -107,7 +110,7 @@ final class LostCause {
                 return end(now.service(), last, ", and is not tried again");
             }
         }
-        return job ? Optional.empty() : through(places.values(), nanos);
+        return job ? Optional.empty() : through(now.service(), places.values(), nanos);
     }
 
     /**
@@ -126,8 +129,9 @@ final class LostCause {
      * Handles a service whose tasks may end, such as one that prepares a database: tasks that have completed
      * successfully are not waited for.
      */
-    private Optional<View.End> through(Collection<List<Task>> places, long nanos) {
+    private Optional<View.End> through(Service service, Collection<List<Task>> places, long nanos) {
         boolean through = places.stream().anyMatch(LostCause::isThrough)
+                && places.size() >= Replicas.slots(service.getSpec())
                 && places.stream()
                         .allMatch(tasks -> isThrough(tasks) || tasks.stream().anyMatch(task -> isWell(task, false)));
         if (!through) {

@@ -1,6 +1,7 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.Dependency;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListTasksRequest;
@@ -9,6 +10,9 @@ import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -23,18 +27,39 @@ public final class Progress {
         this.quiet = quiet;
     }
 
-    /** Returns when the service has converged; fails if its update or rollback stops. */
+    /** Returns when the service has converged; fails if its update or rollback stops, or waits for a failed service. */
     public void await(String serviceId) {
         try (var farewell = new Farewell(invocation, quiet, "muster service ps " + serviceId, 0)) {
-            var convergence = new Convergence();
+            var convergence = new Convergence(true);
+            Map<String, Convergence> dependencies = new HashMap<>();
             var lastWords = new LastWords(invocation);
             new Watch(invocation, quiet).until(() -> {
-                View view = convergence.look(
-                        snapshot(serviceId), invocation.console().nanos().getAsLong());
+                Snapshot now = snapshot(serviceId);
+                View own = convergence.look(now, invocation.console().nanos().getAsLong());
+                var view = new View(own.lines(), own.converged(), own.end().or(() -> blocked(now, dependencies)));
                 farewell.needless(view.converged());
                 return lastWords.add(view);
             });
         }
+    }
+
+    /** The failure of a service that this one waits for, if there is one. */
+    private Optional<View.End> blocked(Snapshot now, Map<String, Convergence> dependencies) {
+        for (Dependency dependency : now.awaited()) {
+            String name = dependency.getService();
+            boolean toComplete = dependency.getCondition() == Dependency.Condition.COMPLETED;
+            var convergence = dependencies.computeIfAbsent(name, _ -> new Convergence(toComplete));
+            if (toComplete) {
+                convergence.expectCompletion();
+            }
+            View view = convergence.look(
+                    snapshot(name), invocation.console().nanos().getAsLong());
+            if (view.end().orElse(null) instanceof View.End.Failed failed) {
+                return Optional.of(
+                        new View.End.Failed("the service waits for " + name + ": " + failed.message(), failed.task()));
+            }
+        }
+        return Optional.empty();
     }
 
     private Snapshot snapshot(String serviceId) {
@@ -45,7 +70,7 @@ public final class Progress {
                         GetServiceRequest.newBuilder().setId(serviceId).build())
                 .getService();
         var tasks = ListTasksRequest.newBuilder()
-                .addFilters(Filters.filter("service", serviceId))
+                .addFilters(Filters.filter("service", service.getId()))
                 .addFilters(Filters.filter("_up-to-date", "true"))
                 .build();
         var nodes = ListNodesRequest.getDefaultInstance();

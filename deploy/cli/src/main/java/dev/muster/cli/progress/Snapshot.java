@@ -1,10 +1,14 @@
 package dev.muster.cli.progress;
 
+import dev.muster.api.Dependency;
+import dev.muster.api.LetterCase;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateStatus;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The state of a service at one moment, as the daemon reports it.
@@ -15,6 +19,28 @@ import java.util.Set;
 record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
 
     private static final int MOST_NOTES = 3;
+
+    /** Whether an update or a rollback is under way. */
+    boolean isUpdating() {
+        var state = service.getUpdateStatus().getState();
+        return state == UpdateStatus.State.UPDATING || state == UpdateStatus.State.ROLLBACK_STARTED;
+    }
+
+    /** The dependencies that hold up the update or a task, as their messages name them: "waits for db to start". */
+    List<Dependency> awaited() {
+        var messages = Stream.concat(
+                        Stream.of(service.getUpdateStatus().getMessage()),
+                        tasks.stream()
+                                .filter(TaskStates::active)
+                                .map(task -> task.getStatus().getErr()))
+                .distinct()
+                .map(LetterCase::lower)
+                .toList();
+        return service.getSpec().getDependenciesList().stream()
+                .filter(dependency -> messages.stream()
+                        .anyMatch(text -> text.contains(" for " + LetterCase.lower(dependency.getService()) + " to ")))
+                .toList();
+    }
 
     /** The notes on the placement of the active tasks. */
     List<String> notes() {

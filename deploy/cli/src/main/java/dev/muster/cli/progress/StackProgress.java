@@ -99,9 +99,15 @@ public final class StackProgress {
                 .map(Map.Entry::getKey)
                 .toList();
         Set<String> active = activeNodes();
+        // Services before tasks, so that the tasks are at least as new as the state of the update.
+        List<Service> services = waitedFor.stream().map(this::service).toList();
         Map<String, List<Task>> tasks = tasks(waitedFor);
-        for (String id : waitedFor) {
-            var snapshot = new Snapshot(service(id), tasks.getOrDefault(id, List.of()), active);
+        services.stream()
+                .filter(service -> service.getSpec().getDependenciesCount() > 0)
+                .forEach(service -> courses.values().forEach(course -> course.neededBy(service)));
+        for (int i = 0; i < services.size(); i++) {
+            String id = waitedFor.get(i);
+            var snapshot = new Snapshot(services.get(i), tasks.getOrDefault(id, List.of()), active);
             courses.get(id)
                     .look(
                             snapshot,

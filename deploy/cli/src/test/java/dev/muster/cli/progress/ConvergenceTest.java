@@ -30,7 +30,7 @@ class ConvergenceTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Set<String> NODES = Set.of("n1", "n2");
 
-    private final Convergence convergence = new Convergence();
+    private final Convergence convergence = new Convergence(true);
 
     private static Service service(long replicas) {
         return Service.newBuilder()
@@ -168,22 +168,60 @@ class ConvergenceTest {
 
     @Test
     void aRollbackIsShownAndSaidAtTheEnd() {
+        Service service =
+                service(1).toBuilder().setPreviousSpec(service(2).getSpec()).build();
         View view =
-                look(with(service(1), UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, task(1, TaskState.TASK_STARTING));
+                look(with(service, UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, task(1, TaskState.TASK_STARTING));
         assertThat(text(view))
                 .startsWith("overall progress: rolling back update: 0 out of 1 tasks")
                 .contains("rollback: why");
-        Service completed = with(service(1), UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed");
+        Service completed = with(service, UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed");
         look(completed, 1, task(1, TaskState.TASK_RUNNING));
         assertThat(look(completed, 6, task(1, TaskState.TASK_RUNNING)).end())
                 .isEqualTo(Optional.of(new End.Done("rollback: rollback completed")));
     }
 
     @Test
-    void anUpdateThatHasEndedIsNotWaitedForEvenIfTasksAreMissing() {
-        View view = look(
-                with(service(2), UpdateStatus.State.COMPLETED, "update completed"), 0, task(1, TaskState.TASK_RUNNING));
-        assertThat(view.end()).isEqualTo(Optional.of(new End.Done("")));
+    void anUpdateThatHasEndedIsNoSuccessWhileTasksAreMissing() {
+        Service service = with(service(2), UpdateStatus.State.COMPLETED, "update completed");
+        look(service, 0, task(1, TaskState.TASK_RUNNING));
+        assertThat(look(service, 60, task(1, TaskState.TASK_RUNNING)).end()).isEmpty();
+    }
+
+    @Test
+    void anUpdateThatWasRolledBackIsAFailureButNotOfALaterDeploy() {
+        Task running = task(1, TaskState.TASK_RUNNING);
+        look(with(service(1), UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, running);
+        Service back = with(service(1), UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed");
+        assertThat(look(back, 1, running).end())
+                .containsInstanceOf(End.Failed.class)
+                .get()
+                .asString()
+                .contains("service rolled back: why");
+
+        var later = new Convergence(false);
+        later.look(new Snapshot(back, List.of(running), NODES), 0);
+        assertThat(later.look(new Snapshot(back, List.of(running), NODES), 6 * SECOND)
+                        .end())
+                .contains(new End.Done(""));
+    }
+
+    @Test
+    void aGlobalServiceHasNotConvergedBetweenTwoNodesOfItsUpdate() {
+        var global = Service.newBuilder();
+        global.getSpecBuilder()
+                .setGlobal(GlobalMode.getDefaultInstance())
+                .getUpdateBuilder()
+                .getDelayBuilder()
+                .setSeconds(60);
+        Task first = task(0, TaskState.TASK_RUNNING);
+        look(with(global.build(), UpdateStatus.State.UPDATING, ""), 0, first);
+        assertThat(look(with(global.build(), UpdateStatus.State.UPDATING, ""), 30, first)
+                        .end())
+                .isEmpty();
+        assertThat(look(with(global.build(), UpdateStatus.State.COMPLETED, ""), 200, first)
+                        .end())
+                .contains(new End.Done(""));
     }
 
     @Test

@@ -46,7 +46,7 @@ class LostCauseTest {
     }
 
     private Optional<View.End> judge(Service service, long seconds, Task... tasks) {
-        return cause.judge(new Snapshot(service, List.of(tasks), Set.of()), seconds * SECOND);
+        return cause.judge(new Snapshot(service, List.of(tasks), Set.of()), seconds * SECOND, false);
     }
 
     @Test

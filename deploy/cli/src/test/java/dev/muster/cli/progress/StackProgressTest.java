@@ -69,7 +69,7 @@ class StackProgressTest {
         String noted = RUNNING + " placement_note: \"empty volume s_db\"";
         look(web, snapshot("", noted, FAILED + " placement_note: \"earlier\""), 0);
         assertThat(lines()).first().asString().endsWith("checking that they keep running; empty volume s_db");
-        assertThat(new Convergence().look(snapshot("", noted), 0).lines())
+        assertThat(new Convergence(true).look(snapshot("", noted), 0).lines())
                 .last()
                 .isEqualTo(new View.Line("note", "empty volume s_db"));
     }

@@ -1,0 +1,84 @@
+package dev.muster.cli.progress;
+
+import static dev.muster.cli.Messages.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A deploy in which an application waits for a migration, and a third service is still on its way. */
+class FailedDependencyTest {
+    private static final String ONCE = "replicated { replicas: 1 } task { restart { condition: NONE } }";
+    private static final String JOB = "replicated_job {} task { restart { condition: NONE } }";
+
+    private static Snapshot snapshot(String name, String spec, String rest, String task) {
+        return new Snapshot(
+                message("spec { annotations { name: \"" + name + "\" } " + spec + " } " + rest, Service.class),
+                List.of(message("id: \"t\" slot: 1 " + task, Task.class)),
+                Set.of("n"));
+    }
+
+    private static final Snapshot APP = snapshot(
+            "app",
+            "dependencies { service: \"migrate\" condition: COMPLETED }",
+            "",
+            "desired_state: TASK_RUNNING status { state: TASK_PENDING err: \"waits for migrate to complete\" }");
+
+    private static Course migration(boolean unchanged) {
+        var course = new Course("migrate", unchanged);
+        course.neededBy(APP.service());
+        return course;
+    }
+
+    private static void look(Course course, Snapshot snapshot, long seconds) {
+        course.look(snapshot, seconds * 1_000_000_000L, Instant.ofEpochSecond(1000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ONCE + ", '', false",
+        ONCE + ", update_status { state: PAUSED }, false",
+        ONCE + ", '', true",
+        JOB + ", '', false",
+        JOB + ", '', true"
+    })
+    void aFailedMigrationEndsTheWait(String spec, String update, boolean unchanged) {
+        var migrate = migration(unchanged);
+        var app = new Course("app", unchanged);
+        var failed = snapshot(
+                "migrate",
+                spec,
+                update,
+                "node_id: \"n\" desired_state: TASK_SHUTDOWN status { state: TASK_FAILED err: \"exit 1\" }");
+        look(app, APP, 0);
+        look(migrate, failed, 0);
+        look(migrate, failed, 3);
+
+        var view = Course.together(List.of(app, migrate, new Course("slow", false)), View.End.Failed::message);
+
+        assertThat(view.end()).contains(new View.End.Failed("""
+            migrate: task migrate.1 has failed, and is not tried again: exit 1
+            See `muster service ps --no-trunc migrate`.
+            app: waits for migrate, which has failed\
+            """, Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLongMigrationIsDoneOnlyWhenItHasCompleted(boolean unchanged) {
+        var migrate = migration(unchanged);
+        String task = "node_id: \"n\" desired_state: TASK_RUNNING status { state: TASK_RUNNING }";
+        look(migrate, snapshot("migrate", ONCE, "", task), 0);
+        look(migrate, snapshot("migrate", ONCE, "", task), 60);
+        assertThat(migrate.ended()).isFalse();
+        look(migrate, snapshot("migrate", ONCE, "", task.replace("RUNNING }", "COMPLETE }")), 61);
+        assertThat(migrate.done()).isTrue();
+    }
+}
