@@ -37,7 +37,9 @@ public record Moment(
     /** A later moment. Unchanged services are not evaluated again. */
     public Moment next(ClusterState later, UsageView usageThen, Instant then, Map<String, Failures> failuresThen) {
         Map<String, ServiceHealth> known = new HashMap<>();
-        services.forEach(service -> known.put(service.id(), service));
+        if (Nodes.failing(state).equals(Nodes.failing(later))) {
+            services.forEach(service -> known.put(service.id(), service));
+        }
         List<ServiceHealth> health = later.services().values().stream()
                 .filter(service -> !service.getPendingDelete())
                 .map(service -> {

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.NodeProblems;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
@@ -132,7 +133,8 @@ public record ServiceHealth(
                 .map(slot -> new Trouble(slot.since(), slot.failure(now)))
                 .or(() -> waiting(of(slots, Kind.WAITING).toList()))
                 .or(() -> paused(state, service))
-                .or(() -> warning(slots));
+                .or(() -> warning(slots))
+                .or(() -> nodeProblem(state, slots));
     }
 
     private static Optional<Trouble> waiting(List<SlotHealth> slots) {
@@ -160,6 +162,18 @@ public record ServiceHealth(
                 .filter(status -> !status.getErr().isEmpty())
                 .findFirst()
                 .map(status -> new Trouble(Timestamps.instant(status.getTimestamp()), status.getErr()));
+    }
+
+    /** A task runs, but its node says that something it needs does not work, such as a network. */
+    private static Optional<Trouble> nodeProblem(ClusterState state, List<SlotHealth> slots) {
+        return of(slots, Kind.RUNNING)
+                .flatMap(slot -> state.node(slot.task().getNodeId()).stream()
+                        .filter(node -> node.getDescription().getProblemsCount() > 0)
+                        .flatMap(node -> NodeProblems.of(node, slot.task()).stream()
+                                .map(problem -> new Trouble(
+                                        Timestamps.instant(node.getMeta().getUpdatedAt()),
+                                        "on " + node.getDescription().getHostname() + ": " + problem))))
+                .findFirst();
     }
 
     private static Instant lastChange(ClusterState state, Service service) {

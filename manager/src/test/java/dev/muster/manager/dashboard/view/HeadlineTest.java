@@ -134,6 +134,19 @@ class HeadlineTest {
     }
 
     @Test
+    void aServiceIsNotHealthyWhileItsNodeCannotServeIt() {
+        cluster.create(Specs.service("web"));
+        cluster.run(MINUTE);
+        String home = cluster.tasks("web").getFirst().getNodeId();
+        assertThat(moment().services().getFirst().mark()).isEqualTo(Mark.OK);
+        cluster.node(home, node -> {
+            node.getDescriptionBuilder().addProblemsBuilder().setAllTasks(true).setMessage("no firewall");
+            return node;
+        });
+        assertThat(moment().services().getFirst().reason()).isEqualTo("On " + home + ": no firewall.");
+    }
+
+    @Test
     void aManagerThatDoesNotAnswerIsInTheHeadline() {
         cluster.create(Specs.service("web"));
         cluster.run(MINUTE);
