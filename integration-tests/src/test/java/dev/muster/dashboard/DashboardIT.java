@@ -50,7 +50,7 @@ class DashboardIT {
                 + tests.resolve("target/dashboard") + " node --test --test-reporter=spec "
                 + tests.resolve("src/test/javascript/dashboard.test.js"))) {
             browser.ends(Duration.ofMinutes(10));
-            assertThat(browser.out()).contains("pass 25");
+            assertThat(browser.out()).contains("pass 27");
         }
         cluster.type(1, """
             muster service rm web slow book lost crash shop_cart &&

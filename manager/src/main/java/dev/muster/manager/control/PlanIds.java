@@ -6,6 +6,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Service;
 import dev.muster.api.StackAction;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.rpc.RpcCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +38,13 @@ final class PlanIds {
             throw ControlFailure.invalid("not the id of a plan: " + id);
         }
         String users = users(state, stack, actions, Long.parseLong(id.substring(0, id.indexOf('_'))));
-        throw ControlFailure.precondition("Nothing was deployed: "
-                + (users.isEmpty()
-                        ? "the stack " + stack + " or one of its images has changed"
-                        : "the stack " + stack + " was changed by " + users)
-                + " since the preview. Check the new preview.");
+        throw new ControlFailure(
+                RpcCode.ABORTED,
+                "Nothing was deployed: "
+                        + (users.isEmpty()
+                                ? "the stack " + stack + " or one of its images has changed"
+                                : "the stack " + stack + " was changed by " + users)
+                        + " since the preview. Check the new preview.");
     }
 
     private static String hash(ClusterState state, String stack, List<StackAction> actions) {
