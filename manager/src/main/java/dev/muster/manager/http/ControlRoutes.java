@@ -98,7 +98,14 @@ public final class ControlRoutes {
                 (caller, q) -> control.get().services().history(Visible.asked(caller, q)));
         routes.serverStreaming(
                 ControlCalls.serviceLogs(),
-                (request, responses) -> control.get().logs().read(request, responses));
+                (request, responses) -> control.get()
+                        .logs()
+                        .read(
+                                request.toBuilder()
+                                        .setOptions(
+                                                request.getOptions().toBuilder().setInOrder(true))
+                                        .build(),
+                                responses));
     }
 
     /** A node that is not a manager shows the networks of its own containers. */

@@ -52,7 +52,8 @@ final class LogRoutes {
         var options = LogOptions.newBuilder()
                 .setStdout(request.isOn("stdout"))
                 .setStderr(request.isOn("stderr"))
-                .setFollow(request.isOn("follow"));
+                .setFollow(request.isOn("follow"))
+                .setInOrder(true);
         String tail = request.query("tail");
         if (tail.matches("[0-9]{1,18}")) {
             options.setTail(Long.parseLong(tail));

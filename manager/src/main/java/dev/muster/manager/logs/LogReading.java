@@ -5,6 +5,7 @@ import dev.muster.api.LogPlace;
 import dev.muster.api.NodeState;
 import dev.muster.api.PublishRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.log.LogMerge;
 import dev.muster.api.log.LogOrder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -23,7 +24,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves one reader: asks the nodes, forwards their lines, and gives up on nodes that do not respond. Every wait has a
+ * Serves one reader: asks the nodes, forwards their lines, oldest first, and gives up on nodes that do not respond. Every wait has a
  * timeout. One thread.
  */
 final class LogReading implements AutoCloseable {
@@ -35,6 +36,15 @@ final class LogReading implements AutoCloseable {
 
     /** The maximum number of retries for a node whose stream breaks, without a line from it in between. */
     private static final int MOST_BREAKS = 3;
+
+    /** A follower waits this long for a node's older lines. Agents of earlier versions never say that they have none. */
+    static final Duration ORDER_BOUND = Duration.ofSeconds(2);
+
+    /** A node may send more only when less than this of its lines waits for other nodes. */
+    private static final int BATCH_BYTES = 64 * 1024;
+
+    /** With hundreds of nodes, the order gives way to this limit. */
+    private static final int MAX_WAITING_BYTES = 32 << 20;
 
     private static final Duration PULSE = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(250);
@@ -48,7 +58,11 @@ final class LogReading implements AutoCloseable {
     private final Map<String, Progress> nodes = new TreeMap<>();
     private final Set<NodeFeed> feeds = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
+    private final LogMerge lines = new LogMerge();
     private long lastSentNanos;
+
+    /** The time spent on a slow reader, which does not count as silence of the nodes. */
+    private long blockedNanos;
 
     /** The state of the request to one node. */
     private enum Step {
@@ -67,6 +81,13 @@ final class LogReading implements AutoCloseable {
         private Step step = Step.WAITING;
         private long sinceNanos;
         private int breaks;
+
+        /** Whether the lines of other nodes wait for this one's. */
+        private boolean inOrder;
+
+        /** One entry for each request that has not been answered with a grant. */
+        private final List<NodeFeed> owed = new ArrayList<>();
+
         private @Nullable AgentLink link;
         private final Map<String, LogPlace> last = new TreeMap<>();
 
@@ -90,13 +111,14 @@ final class LogReading implements AutoCloseable {
         this.subscription = subscription;
         this.states = states;
         this.updates = states.subscribe();
-        this.nanoTime = nanoTime;
+        this.nanoTime = () -> nanoTime.getAsLong() - blockedNanos;
         this.sink = sink;
         this.lastSentNanos = nanoTime.getAsLong();
     }
 
     void run() throws IOException, InterruptedException {
         join(updates.seen());
+        nodes.values().forEach(progress -> progress.inOrder = options().getInOrder());
         if (nodes.isEmpty()) {
             problems.addAll(LogTargets.reasonsToWait(updates.seen(), subscription.selector()));
         }
@@ -106,7 +128,9 @@ final class LogReading implements AutoCloseable {
                     .ifPresent(update -> join(update.after()));
             for (var entry : nodes.entrySet()) {
                 advance(entry.getKey(), entry.getValue());
+                expect(entry.getKey(), entry.getValue());
             }
+            forward(MAX_WAITING_BYTES);
             if (options().getFollow()) {
                 warn();
             }
@@ -119,6 +143,7 @@ final class LogReading implements AutoCloseable {
                 }
             }
         }
+        forward(0);
         if (subscription.ended()) {
             problems.add("the manager lost its leadership");
         }
@@ -152,7 +177,40 @@ final class LogReading implements AutoCloseable {
         }
     }
 
+    private void expect(String nodeId, Progress progress) {
+        boolean settled = progress.step == Step.DONE || progress.step == Step.MISSING;
+        if (settled || (options().getFollow() && since(progress.sinceNanos).compareTo(ORDER_BOUND) >= 0)) {
+            progress.inOrder = false;
+        }
+        lines.expect(nodeId, progress.inOrder);
+    }
+
+    /** Sends the lines whose turn has come, and as many others as are over the limit. Then the nodes may send more. */
+    private void forward(int maxWaitingBytes) throws IOException {
+        while (lines.isReady() || lines.bytes() > maxWaitingBytes) {
+            var response = ServiceLogsResponse.newBuilder();
+            long before = lines.bytes();
+            while ((lines.isReady() || lines.bytes() > maxWaitingBytes) && before - lines.bytes() < BATCH_BYTES) {
+                response.addMessages(lines.take());
+            }
+            long began = nanoTime.getAsLong();
+            sink.send(response.build());
+            blockedNanos += nanoTime.getAsLong() - began;
+            lastSentNanos = began;
+        }
+        nodes.forEach((nodeId, progress) -> {
+            if (!progress.owed.isEmpty() && lines.bytesOf(nodeId) < BATCH_BYTES) {
+                progress.owed.forEach(NodeFeed::grant);
+                progress.owed.clear();
+            }
+        });
+    }
+
     private void advance(String nodeId, Progress progress) {
+        if (progress.step == Step.ASKED && !progress.owed.isEmpty()) {
+            // It is not silent: it has to wait for other nodes.
+            progress.sinceNanos = nanoTime.getAsLong();
+        }
         var agent = broker.agent(nodeId);
         if (progress.step == Step.ASKED && !agent.equals(Optional.ofNullable(progress.link))) {
             progress.move(Step.WAITING, nanoTime.getAsLong());
@@ -218,9 +276,7 @@ final class LogReading implements AutoCloseable {
 
     private void took(String nodeId, Progress progress, NodeFeed feed, PublishRequest request) throws IOException {
         if (request.getMessagesCount() > 0) {
-            send(ServiceLogsResponse.newBuilder()
-                    .addAllMessages(request.getMessagesList())
-                    .build());
+            request.getMessagesList().forEach(message -> lines.add(nodeId, message));
             progress.breaks = 0;
             var tasks = new HashSet<String>();
             for (var message : request.getMessagesList().reversed()) {
@@ -233,12 +289,13 @@ final class LogReading implements AutoCloseable {
             problems.add("node " + name(nodeId) + ": " + request.getError());
         }
         progress.sinceNanos = nanoTime.getAsLong();
+        progress.inOrder &= request.getInOrder();
         if (request.getDone()) {
             progress.move(Step.DONE, nanoTime.getAsLong());
             feeds.remove(feed);
             feed.end();
         } else {
-            feed.grant();
+            progress.owed.add(feed);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.muster.manager.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.NodeState;
@@ -12,6 +13,7 @@ import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -263,5 +265,77 @@ class LogBrokerTest {
         var late = fixture.read(WEB, FOLLOW);
         late.awaitEnd();
         assertThat(late.warnings).containsExactly("no logs: this manager is not the leader");
+    }
+
+    private static PublishRequest.Builder inOrder(int... seconds) {
+        var request = PublishRequest.newBuilder().setInOrder(true);
+        for (int second : seconds) {
+            request.addMessagesBuilder()
+                    .setTimestamp(Timestamps.of(LogBrokerFixture.NOW.plusSeconds(second)))
+                    .setLine(ByteString.copyFromUtf8("" + second));
+        }
+        return request;
+    }
+
+    @Test
+    void theLinesOfAllNodesComeInTheOrderOfTheirTimes() throws InterruptedException {
+        var one = fixture.connect("node1");
+        var two = fixture.connect("node2");
+        var reader = fixture.read(WEB, ALL.toBuilder().setInOrder(true).build());
+        one.publish(inOrder(2, 5).setDone(true));
+        two.publish(inOrder(1, 3));
+        two.publish(inOrder(4, 6).setDone(true));
+        reader.awaitEnd();
+
+        assertThat(reader.texts()).containsExactly("1", "2", "3", "4", "5", "6");
+    }
+
+    @Test
+    void aNodeThatWaitsForAnotherSendsNoMoreAndIsNotTakenForSilent() throws InterruptedException {
+        var one = fixture.connect("node1");
+        var two = fixture.connect("node2");
+        var reader = fixture.read(WEB, ALL.toBuilder().setInOrder(true).build());
+        one.publish(inOrder(IntStream.range(1, 1001).toArray()));
+        for (int pulse = 1; pulse <= 3; pulse++) {
+            int pulses = pulse;
+            two.publish(inOrder());
+            LogBrokerFixture.await("the searching node's grant", () -> two.granted.get() == pulses);
+            fixture.nanos.addAndGet(Duration.ofSeconds(10).toNanos());
+        }
+        assertThat(one.granted).hasValue(0);
+        assertThat(reader.lines).isEmpty();
+
+        two.done();
+        LogBrokerFixture.await("the grant", () -> one.granted.get() == 1);
+        one.done();
+        reader.awaitEnd();
+        assertThat(reader.lines).hasSize(1000);
+        assertThat(reader.warnings).isEmpty();
+    }
+
+    @Test
+    void aFollowerGetsOldLinesInOrderAndNewOnesAtOnce() {
+        var one = fixture.connect("node1");
+        var two = fixture.connect("node2");
+        var reader = fixture.read(WEB, FOLLOW.toBuilder().setInOrder(true).build());
+        one.publish(inOrder(2).setInOrder(false));
+        two.publish(inOrder(1).setInOrder(false));
+        one.line("3", 3);
+
+        LogBrokerFixture.await("all lines", () -> reader.lines.size() == 3);
+        assertThat(reader.texts()).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void aFollowerDoesNotWaitLongForANodeThatSaysNothing() {
+        var one = fixture.connect("node1");
+        fixture.connect("node2");
+        var reader = fixture.read(WEB, FOLLOW.toBuilder().setInOrder(true).build());
+        one.line("a", 1);
+        LogBrokerFixture.await("the line to be taken", () -> one.granted.get() == 1);
+        assertThat(reader.lines).isEmpty();
+
+        fixture.nanos.addAndGet(LogReading.ORDER_BOUND.toNanos());
+        LogBrokerFixture.await("the line", () -> reader.texts().equals(List.of("a")));
     }
 }

@@ -8,10 +8,13 @@ import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.Timestamps;
+import dev.muster.api.log.LogMerge;
 import dev.muster.api.log.LogRuns;
 import dev.muster.worker.log.LogFailure;
 import dev.muster.worker.log.LogLine;
 import dev.muster.worker.log.LogReader;
+import dev.muster.worker.log.LogSink;
+import dev.muster.worker.log.WholeLines;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskNames;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -34,19 +37,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One subscription: a thread per task reads the task's log into a bounded buffer, and one thread sends the buffered
- * lines whenever the call is ready. So a single line is sent immediately, and many lines are sent in batches. Readers
- * wait while the buffer is full.
+ * lines, oldest first, whenever the call is ready. So a single line is sent immediately, and many lines are sent in
+ * batches. A reader waits while its share of the buffer is full.
  */
 final class LogSubscription implements AutoCloseable {
     private static final Logger LOG = System.getLogger(LogSubscription.class.getName());
     private static final int BATCH_BYTES = 64 * 1024;
-    private static final int BUFFER_BYTES = 256 * 1024;
+    private static final int BUFFER_BYTES = 512 * 1024;
+    private static final int MIN_SHARE_BYTES = 8 * 1024;
 
     /** The keep-alive interval. While a search finds nothing, empty requests keep the manager from timing out. */
     private static final Duration PULSE = Duration.ofSeconds(5);
-
-    /** The size of a message without its line. */
-    private static final int MESSAGE_OVERHEAD_BYTES = 128;
 
     private final String id;
     private final LogSelector selector;
@@ -59,14 +60,12 @@ final class LogSubscription implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    /** Each sent batch wakes only one reader. If all were woken, they would compete for every line. */
-    private final Condition room = lock.newCondition();
-
     // Guarded by the lock.
     private final Map<String, Thread> readers = new HashMap<>();
-    private final Deque<LogMessage> buffer = new ArrayDeque<>();
+    private final Map<String, Condition> waiting = new HashMap<>();
+    private final LogMerge buffer = new LogMerge();
     private final Deque<String> errors = new ArrayDeque<>();
-    private int bufferedBytes;
+    private boolean inOrder;
     private int lastBatchBytes;
     private int reading;
     private boolean closed;
@@ -105,6 +104,8 @@ final class LogSubscription implements AutoCloseable {
         lock.lock();
         try {
             link.publish(new Answer());
+            inOrder = options.getInOrder();
+            tasks.forEach(task -> buffer.expect(task.id(), inOrder));
             tasks.forEach(this::read);
             sender = Thread.ofVirtual().name("log-" + id).start(this::send);
         } finally {
@@ -162,10 +163,13 @@ final class LogSubscription implements AutoCloseable {
             if (reason.isPresent()) {
                 fail("task " + task.id() + " never started: " + reason.get());
             } else {
+                var sink = sink(context);
+                var whole = new WholeLines(sink);
                 reader.read(
                         TaskNames.containerId(task.id()),
                         TaskLogQuery.of(options, task.id()),
-                        line -> take(context, line));
+                        options.getInOrder() ? whole : sink);
+                whole.flush();
             }
         } catch (LogFailure e) {
             // The task is not prepared yet: try again when its state changes.
@@ -181,6 +185,7 @@ final class LogSubscription implements AutoCloseable {
         lock.lock();
         try {
             reading--;
+            buffer.expect(task.id(), false);
             if (again) {
                 readers.remove(task.id());
             }
@@ -188,6 +193,20 @@ final class LogSubscription implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    private LogSink sink(LogContext context) {
+        return new LogSink() {
+            @Override
+            public boolean accept(LogLine line) throws InterruptedException {
+                return take(context, line);
+            }
+
+            @Override
+            public void caughtUp() {
+                change(() -> buffer.expect(context.getTaskId(), false));
+            }
+        };
     }
 
     private boolean take(LogContext context, LogLine line) throws InterruptedException {
@@ -204,15 +223,16 @@ final class LogSubscription implements AutoCloseable {
 
         lock.lockInterruptibly();
         try {
-            while (!closed && bufferedBytes >= BUFFER_BYTES) {
-                room.await();
+            var task = context.getTaskId();
+            while (!closed && buffer.bytesOf(task) >= share()) {
+                waiting.computeIfAbsent(task, _ -> lock.newCondition()).await();
             }
             if (closed) {
                 return false;
             }
-            buffer.addLast(message);
-            bufferedBytes += bytes(message);
-            if (buffer.size() == 1) {
+            boolean wasReady = buffer.isReady();
+            buffer.add(task, message);
+            if (!wasReady && buffer.isReady()) {
                 changed.signalAll();
             }
             return true;
@@ -222,17 +242,33 @@ final class LogSubscription implements AutoCloseable {
     }
 
     private void fail(String error) {
+        change(() -> errors.addLast(error));
+    }
+
+    /** Makes a change that the sender has to see. */
+    private void change(Runnable change) {
         lock.lock();
         try {
-            errors.addLast(error);
+            change.run();
             changed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private static int bytes(LogMessage message) {
-        return message.getLine().size() + MESSAGE_OVERHEAD_BYTES;
+    private int share() {
+        return Math.max(MIN_SHARE_BYTES, BUFFER_BYTES / Math.max(1, reading));
+    }
+
+    /** Only readers with room for many lines are woken. Otherwise they would compete for every line. */
+    private void wakeReaders() {
+        for (var each = waiting.entrySet().iterator(); each.hasNext(); ) {
+            var reader = each.next();
+            if (buffer.bytesOf(reader.getKey()) <= share() / 2) {
+                reader.getValue().signal();
+                each.remove();
+            }
+        }
     }
 
     private void send() {
@@ -267,13 +303,14 @@ final class LogSubscription implements AutoCloseable {
             if (!errors.isEmpty()) {
                 request.setError(errors.removeFirst());
             }
-            boolean done = buffer.isEmpty() && errors.isEmpty() && finished();
-            target.onNext(request.setDone(done).build());
+            boolean done = buffer.bytes() == 0 && errors.isEmpty() && finished();
+            inOrder &= buffer.expectsAny() || buffer.bytes() > 0;
+            target.onNext(request.setDone(done).setInOrder(inOrder).build());
             if (done) {
                 target.onCompleted();
                 return false;
             }
-            room.signal();
+            wakeReaders();
             return true;
         } finally {
             lock.unlock();
@@ -281,7 +318,8 @@ final class LogSubscription implements AutoCloseable {
     }
 
     private boolean nothingToSay() {
-        return buffer.isEmpty() && errors.isEmpty() && !finished();
+        boolean caughtUp = inOrder && !buffer.expectsAny();
+        return !buffer.isReady() && errors.isEmpty() && !finished() && !caughtUp;
     }
 
     private boolean finished() {
@@ -296,13 +334,13 @@ final class LogSubscription implements AutoCloseable {
     private List<LogMessage> batch() {
         var batch = new ArrayList<LogMessage>();
         int size = 0;
-        while (!buffer.isEmpty() && size < BATCH_BYTES) {
-            var message = buffer.removeFirst();
-            size += bytes(message);
+        lastBatchBytes = 0;
+        while (buffer.isReady() && size < BATCH_BYTES) {
+            var message = buffer.take();
+            size += LogMerge.bytes(message);
+            lastBatchBytes += message.getLine().size();
             batch.add(message);
         }
-        bufferedBytes -= size;
-        lastBatchBytes = size - batch.size() * MESSAGE_OVERHEAD_BYTES;
         return takesRuns ? LogRuns.shortened(batch) : batch;
     }
 
@@ -332,16 +370,7 @@ final class LogSubscription implements AutoCloseable {
         @Override
         public void beforeStart(ClientCallStreamObserver<PublishRequest> started) {
             call = started;
-            started.setOnReadyHandler(this::wake);
-        }
-
-        private void wake() {
-            lock.lock();
-            try {
-                changed.signalAll();
-            } finally {
-                lock.unlock();
-            }
+            started.setOnReadyHandler(() -> change(() -> {}));
         }
 
         @Override

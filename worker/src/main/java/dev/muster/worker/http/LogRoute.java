@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -65,11 +67,18 @@ final class LogRoute {
     private static LogSink sink(Asked asked, StreamFrames frames) {
         boolean timestamps = asked.is("timestamps");
         boolean details = asked.is("details");
-        return line -> write(
-                frames,
-                line,
-                timestamps ? STAMP.format(line.time()).getBytes(StandardCharsets.US_ASCII) : NOTHING,
-                details ? details(line) : NOTHING);
+        Set<LogStream> continued = EnumSet.noneOf(LogStream.class);
+        return line -> {
+            boolean begins = !continued.remove(line.stream());
+            if (line.isContinued()) {
+                continued.add(line.stream());
+            }
+            return write(
+                    frames,
+                    line,
+                    begins && timestamps ? STAMP.format(line.time()).getBytes(StandardCharsets.US_ASCII) : NOTHING,
+                    begins && details ? details(line) : NOTHING);
+        };
     }
 
     /** False when the client no longer receives the output. */

@@ -32,6 +32,9 @@ final class JsonLogReading {
                 query.search(),
                 line -> line.position() < span.first() || (line.position() < limit && sink.accept(line)));
         long at = files.forwards(span.from(), query.follow() ? files.end() : span.to(), line -> take(filter, line));
+        if (query.follow()) {
+            sink.caughtUp();
+        }
         while (query.follow() && !over) {
             boolean isLate = query.until().filter(log::isPast).isPresent();
             SpooledLog.Extent now = log.extent();

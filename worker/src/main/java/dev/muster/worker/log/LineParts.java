@@ -19,7 +19,7 @@ final class LineParts {
     ShippedLine next(LogLine line) {
         var bytes = line.bytes();
         boolean newline = !bytes.isEmpty() && bytes.byteAt(bytes.size() - 1) == '\n';
-        boolean last = newline || bytes.size() < SpoolStream.LINE_LIMIT_BYTES;
+        boolean last = !line.isContinued();
         var part = Optional.ofNullable(unfinished.remove(line.stream()))
                 .map(before -> new ShippedLine.Part(before.id(), before.ordinal() + 1, last))
                 .or(() -> last

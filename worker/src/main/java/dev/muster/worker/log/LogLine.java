@@ -36,6 +36,11 @@ public record LogLine(
         return new LogLine(time, stream, bytes, attributes, position, other);
     }
 
+    /** Whether this is a part of a long line, which the next line of the same stream continues. */
+    public boolean isContinued() {
+        return bytes.size() >= SpoolStream.LINE_LIMIT_BYTES && bytes.byteAt(bytes.size() - 1) != '\n';
+    }
+
     /** The line as text. Invalid UTF-8 is replaced. */
     public String text() {
         return bytes.toStringUtf8();

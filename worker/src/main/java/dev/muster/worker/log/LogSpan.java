@@ -66,12 +66,18 @@ record LogSpan(long from, long first, long limit, long to) {
         if (left[0] == 0) {
             return limit;
         }
+        // A long line counts once, with all its parts. A search sees each part alone.
+        boolean whole = query.search().isEmpty();
         var filter = new HitFilter(query.search(), line -> {
+            boolean counts = !whole || !line.isContinued() || begin[0] == limit;
+            if (counts && left[0] == 0) {
+                return false;
+            }
             if (line.position() < limit) {
                 begin[0] = line.position();
-                left[0]--;
+                left[0] -= counts ? 1 : 0;
             }
-            return left[0] > 0;
+            return whole || left[0] > 0;
         });
         files.backwards(to, line -> !query.isTooEarly(line) && (!query.wants(line) || filter.take(line)));
         return begin[0];

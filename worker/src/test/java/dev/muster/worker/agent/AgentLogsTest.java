@@ -24,12 +24,16 @@ import dev.muster.api.TaskSpec;
 import dev.muster.worker.task.TaskLab;
 import dev.muster.worker.task.TaskNames;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs on their way to a manager. */
 class AgentLogsTest {
@@ -104,6 +108,43 @@ class AgentLogsTest {
         assertThat(manager.published).hasSizeLessThan(500);
         assertThat(manager.published.stream().mapToInt(PublishRequest::getSerializedSize))
                 .allMatch(size -> size < 80 * 1024);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void mergesTheTasksByTimeAndJoinsLongLines(boolean follow) throws Exception {
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        await("subscriptions", manager::hasSubscriptions);
+        manager.assign(
+                complete(1, 1, task(web(1)), task(web(2)), revision(web(1))).build());
+        awaitState(manager, 1, TASK_RUNNING);
+        awaitState(manager, 2, TASK_RUNNING);
+        var written = new ArrayList<String>();
+        // Each task has more than its share of the buffer, first while the other's lines are all later.
+        for (int i = 0; i < 8000; i++) {
+            int task = i < 3000 ? 2 : i < 6000 ? 1 : 1 + i % 2;
+            written.add(i + "x".repeat(100) + "\n");
+            node.lab.logs.write(
+                    TaskNames.containerId(id(task)), LogStream.LOG_STDOUT, written.getLast(), Instant.ofEpochMilli(i));
+        }
+        for (var part : List.of("y".repeat(16_384), "end\n")) {
+            node.lab.logs.write(TaskNames.containerId(id(1)), LogStream.LOG_STDOUT, part, Instant.ofEpochMilli(8000));
+        }
+        written.add("y".repeat(16_384) + "end\n");
+
+        manager.subscribe(SubscriptionMessage.newBuilder()
+                .setId("s1")
+                .setSelector(LogSelector.newBuilder().addServiceIds("service1"))
+                .setOptions(LogOptions.newBuilder()
+                        .setStdout(true)
+                        .setFollow(follow)
+                        .setInOrder(true))
+                .build());
+
+        await("the end of the old lines", () -> manager.published.stream().anyMatch(sent -> !sent.getInOrder()));
+        assertThat(lines(manager, "s1")).isEqualTo(written);
     }
 
     @Test

@@ -148,6 +148,16 @@ class ContainerApiTest {
     }
 
     @Test
+    void aLongLineHasOneTimestamp() {
+        lab.logs.write(FIRST, LogStream.LOG_STDOUT, "x".repeat(16_384));
+        lab.logs.write(FIRST, LogStream.LOG_STDOUT, "rest\n");
+        lab.logs.write(FIRST, LogStream.LOG_STDOUT, "next\n");
+        assertThat(client.get("/containers/web.1/logs?stdout=1&timestamps=1").body())
+                .contains("Z xxx", "rest\n", "Z next\n")
+                .doesNotContain("Z rest");
+    }
+
+    @Test
     void whoStopsAContainerHearsOfItsEndAndSoDoesWhoWaits() {
         assertThat(client.post("/containers/web.1/kill?signal=odd", "").status())
                 .isEqualTo(400);

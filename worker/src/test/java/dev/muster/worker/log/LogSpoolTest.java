@@ -114,6 +114,18 @@ class LogSpoolTest {
     }
 
     @Test
+    void theTailCountsALongLineOnce() throws Exception {
+        try (LogSpool spool = open()) {
+            spool.prepare("c1", DEFAULT, TestLogs.ORIGIN);
+            String lastTwo = "x".repeat(40_000) + "\nlast\n";
+            write("out." + FIRST, "first\n" + lastTwo);
+            assertThat(String.join("", texts(spool, query(true, true, OptionalLong.of(2)))))
+                    .isEqualTo(lastTwo);
+            assertThat(texts(spool, query(true, true, OptionalLong.of(1)))).containsExactly("last\n");
+        }
+    }
+
+    @Test
     void joinsLinesAcrossSegmentsAndCutsLongOnesAsDockerDoes() throws Exception {
         try (LogSpool spool = open()) {
             spool.prepare("c1", DEFAULT, TestLogs.ORIGIN);

@@ -38,10 +38,14 @@ public final class FakeLogs implements ContainerLogs {
     final Map<String, Driver> drivers = new HashMap<>();
 
     public void write(String containerId, LogStream stream, String text) {
+        write(containerId, stream, text, Instant.ofEpochSecond(1));
+    }
+
+    public void write(String containerId, LogStream stream, String text, Instant time) {
         lock.lock();
         try {
             var log = logs.get(containerId);
-            log.lines.add(new LogLine(Instant.ofEpochSecond(1), stream, ByteString.copyFromUtf8(text), log.attributes));
+            log.lines.add(new LogLine(time, stream, ByteString.copyFromUtf8(text), log.attributes));
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -97,6 +101,7 @@ public final class FakeLogs implements ContainerLogs {
     @Override
     public void read(String containerId, LogQuery query, LogSink sink) throws InterruptedException {
         int next = 0;
+        boolean caughtUp = false;
         while (true) {
             LogLine line;
             lock.lockInterruptibly();
@@ -104,6 +109,10 @@ public final class FakeLogs implements ContainerLogs {
                 var log = logs.get(containerId);
                 if (log == null) {
                     throw new LogFailure(LogFailure.Kind.NOT_FOUND, "no log of container " + containerId);
+                }
+                if (query.follow() && !caughtUp && next >= log.lines.size()) {
+                    caughtUp = true;
+                    sink.caughtUp();
                 }
                 while (query.follow() && !log.ended && next >= log.lines.size()) {
                     changed.await();
