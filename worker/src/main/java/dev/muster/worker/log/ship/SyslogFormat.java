@@ -13,6 +13,11 @@ import java.util.Locale;
 /** Syslog messages with the headers that Docker writes. Empty lines are left out. */
 final class SyslogFormat implements LineFormat {
 
+    /** RFC 5424, section 6: strict servers drop a message with longer fields, or with other than visible ASCII in them. */
+    private static final int MAX_APP_NAME = 48;
+
+    private static final int MAX_MESSAGE_ID = 32;
+
     private final int facility;
     private final DateTimeFormatter times;
     private final String sender;
@@ -31,12 +36,19 @@ final class SyslogFormat implements LineFormat {
             default -> "MMM ppd HH:mm:ss";
         };
         var host = format.header().equals("local") ? " " : " " + origin.hostname() + " ";
-        var tag = origin.tag().replaceAll(modern ? "[\\s\\p{Cntrl}]" : "\\p{Cntrl}", "_");
+        var tag = origin.tag().replaceAll(modern ? "[^!-~]" : "\\p{Cntrl}", "_");
         long pid = ProcessHandle.current().pid();
         this.facility = format.facility();
         this.times = DateTimeFormatter.ofPattern(time, Locale.US).withZone(ZoneId.systemDefault());
-        this.sender = host + tag + (modern ? " " + pid + " " + tag + " - " : "[" + pid + "]: ");
+        this.sender = host
+                + (modern
+                        ? cut(tag, MAX_APP_NAME) + " " + pid + " " + cut(tag, MAX_MESSAGE_ID) + " - "
+                        : tag + "[" + pid + "]: ");
         this.counted = modern && tls;
+    }
+
+    private static String cut(String field, int maxLength) {
+        return field.isEmpty() ? "-" : field.substring(0, Math.min(field.length(), maxLength));
     }
 
     @Override
