@@ -56,10 +56,9 @@ final class ResponderUpdate {
     private static ServiceSpec withCounts(ServiceSpec stored, ServiceSpec sent) {
         var spec = stored.toBuilder();
         if (Replicas.isReplicated(stored) && sent.getReplicated().hasReplicas()) {
-            spec.getReplicatedBuilder().setReplicas(sent.getReplicated().getReplicas());
+            spec.getReplicatedBuilder().setReplicas(Replicas.of(sent));
         } else if (stored.hasReplicatedJob() && sent.getReplicatedJob().hasTotalCompletions()) {
-            spec.getReplicatedJobBuilder()
-                    .setTotalCompletions(sent.getReplicatedJob().getTotalCompletions());
+            spec.getReplicatedJobBuilder().setTotalCompletions(Replicas.totalCompletions(sent.getReplicatedJob()));
         }
         spec.getTaskBuilder().setForceUpdate(sent.getTask().getForceUpdate());
         return spec.build();
