@@ -1,6 +1,7 @@
 package dev.muster.api.log;
 
 import dev.muster.api.LogMessage;
+import dev.muster.api.Timestamps;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -18,9 +19,8 @@ public final class LogMerge {
     /** The size of a message without its line. */
     private static final int OVERHEAD_BYTES = 128;
 
-    private static final Comparator<LogMessage> BY_TIME = Comparator.comparingLong(
-                    (LogMessage line) -> line.getTimestamp().getSeconds())
-            .thenComparingInt(line -> line.getTimestamp().getNanos())
+    private static final Comparator<LogMessage> BY_TIME = Comparator.comparing(
+                    (LogMessage line) -> Timestamps.instant(line.getTimestamp()))
             .thenComparing(line -> line.getContext().getTaskId());
 
     private static final class Source {
