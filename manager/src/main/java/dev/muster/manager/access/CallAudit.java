@@ -145,7 +145,11 @@ public final class CallAudit {
             case 409 -> "failed: conflict";
             default -> "failed";
         };
-        writeLimited(entry(request, request.object())
+        String object = request.object();
+        String type = AuditedRoute.of(request.route()).type();
+        writeLimited(entry(
+                        request,
+                        audit.get().flatMap(log -> log.nameOf(type, object)).orElse(object))
                 .setCategory(Category.FAILURE)
                 .setResult(result)
                 .build());

@@ -55,6 +55,23 @@ public final class Audit {
         }
     }
 
+    /** The name of the object, if the reference is its id, as clients often send it. Asks no other manager. */
+    public Optional<String> nameOf(String type, String id) {
+        var state = transactions.afterwards();
+        return switch (type) {
+            case "service" ->
+                state.service(id).map(one -> one.getSpec().getAnnotations().getName());
+            case "network" ->
+                state.network(id).map(one -> one.getSpec().getAnnotations().getName());
+            case "secret" ->
+                state.secret(id).map(one -> one.getSpec().getAnnotations().getName());
+            case "config" ->
+                state.config(id).map(one -> one.getSpec().getAnnotations().getName());
+            case "node" -> state.node(id).map(one -> one.getDescription().getHostname());
+            default -> Optional.empty();
+        };
+    }
+
     /** Whether any service has environment variables. Asks no other manager. */
     public boolean anyServiceHasValues() {
         return transactions.afterwards().services().values().stream().anyMatch(Audit::hasValues);

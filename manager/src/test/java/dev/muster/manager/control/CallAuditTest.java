@@ -164,7 +164,8 @@ class CallAuditTest {
                         ControlCalls.removeService(),
                         RemoveServiceRequest.newBuilder().setId("web")))
                 .isEqualTo(403);
-        assertThat(ask("DELETE", "/services/db")).isEqualTo(403);
+        var id = fixture.state().serviceNamed("db").orElseThrow().getId();
+        assertThat(ask("DELETE", "/services/" + id)).isEqualTo(403);
 
         assertThat(entries())
                 .containsExactly(
