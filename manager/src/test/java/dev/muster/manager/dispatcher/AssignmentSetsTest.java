@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Assignment;
 import dev.muster.api.ContainerStatus;
+import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkEndpoint;
@@ -16,6 +17,7 @@ import dev.muster.api.NodeState;
 import dev.muster.api.PortConfig;
 import dev.muster.api.TaskState;
 import dev.muster.manager.state.ClusterStateBuilder;
+import java.util.Objects;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +78,20 @@ class AssignmentSetsTest {
         assertThat(of("node2"))
                 .containsKey(ItemKey.task("db1"))
                 .doesNotContainKeys(ItemKey.secret("0secret"), ItemKey.config("0config"));
+    }
+
+    @Test
+    void aNodeGetsTheRevisionToWhichItsTaskIsUpdatedNext() {
+        var next = Objects.requireNonNull(cluster.state().revisions().get(Cluster3.revision("0web"))).toBuilder()
+                .clearMeta()
+                .setId(Ids.revision("0web", 2))
+                .setRevision(2)
+                .build();
+        cluster.create(next);
+        cluster.task("web1", task -> task.setNextRevision(2));
+
+        assertThat(of("node1")).containsKey(ItemKey.revision(next.getId()));
+        assertThat(of("node2")).doesNotContainKey(ItemKey.revision(next.getId()));
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,7 +187,7 @@ final class Preparation {
     private void imageLogAndVolumes(ImageReference reference, ContainerSpec expanded) throws InterruptedException {
         var auth = assigned.container().getPull().getRegistryAuth();
         long asked = node.nanoClock().getAsLong();
-        var handle = pull(reference, auth);
+        var handle = pull(node.images(), reference, auth, node.nanoClock());
         pullNanos = node.nanoClock().getAsLong() - asked;
         var driver = node.defaults().log(assigned);
         logUri = node.logs()
@@ -208,16 +209,13 @@ final class Preparation {
         spec = effective;
     }
 
-    private ImageHandle pull(ImageReference reference, String auth) throws InterruptedException {
-        var progressNanos = new AtomicLong(node.nanoClock().getAsLong());
+    static ImageHandle pull(ImageService images, ImageReference reference, String auth, LongSupplier nanoClock)
+            throws InterruptedException {
+        var progressNanos = new AtomicLong(nanoClock.getAsLong());
         try {
-            return node.images()
-                    .ensure(
-                            reference,
-                            auth,
-                            (_, _, _, _) -> progressNanos.set(node.nanoClock().getAsLong()));
+            return images.ensure(reference, auth, (_, _, _, _) -> progressNanos.set(nanoClock.getAsLong()));
         } catch (ImageFailure e) {
-            var idle = Duration.ofNanos(node.nanoClock().getAsLong() - progressNanos.get());
+            var idle = Duration.ofNanos(nanoClock.getAsLong() - progressNanos.get());
             if (e.temporary() && idle.compareTo(MAX_IDLE_PULL) >= 0) {
                 throw TaskFailure.fatal(
                         "the pull has made no progress for " + idle.toSeconds() + " s: " + e.getMessage());

@@ -8,20 +8,25 @@ import static dev.muster.worker.task.TaskLab.container;
 import static dev.muster.worker.task.TaskLab.desired;
 import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
 import dev.muster.api.TaskState;
+import dev.muster.worker.image.ImageFailure;
+import dev.muster.worker.image.ImageService;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node does for a new task while the task that it replaces still runs. */
@@ -97,6 +102,24 @@ class SuccessorTest {
 
         assertThat(published(2)).containsExactly(80, 443);
         assertThat(reports.last(id(2)).getHostPortsCount()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, true", "230, false"})
+    void aPullThatFailsIsRepeatedUnlessItWasLongWithoutProgress(long seconds, boolean repeated) {
+        lab.images.fail("slow:1", new ImageFailure(ImageFailure.Kind.UNREACHABLE, "the download broke"));
+        var nanos = new AtomicLong();
+
+        assertThatThrownBy(() -> Preparation.pull(
+                        lab.images,
+                        ImageService.reference("slow:1"),
+                        "",
+                        () -> nanos.addAndGet(seconds * 1_000_000_000L)))
+                .hasMessageEndingWith("the download broke")
+                .isInstanceOfSatisfying(
+                        RuntimeException.class,
+                        failure ->
+                                assertThat(TaskFailure.of(failure).temporary()).isEqualTo(repeated));
     }
 
     @Test

@@ -136,15 +136,8 @@ final class Convergence {
     private static Optional<View.End> paused(Snapshot now, String what) {
         Optional<String> failed =
                 now.service().getUpdateProgress().getFailedTasksList().stream().reduce((_, last) -> last);
-        String reason = now.tasks().stream()
-                .filter(task -> failed.equals(Optional.of(task.getId())))
-                .map(task -> task.getStatus().getErr())
-                .filter(error -> !error.isEmpty())
-                .map(error -> ": " + error)
-                .findFirst()
-                .orElse("");
         return Optional.of(
-                new View.End.Failed(what + now.service().getUpdateStatus().getMessage() + reason, failed));
+                new View.End.Failed(what + now.service().getUpdateStatus().getMessage(), failed));
     }
 
     private View verify(Snapshot now, boolean running, long nanos, List<View.Line> lines) {
