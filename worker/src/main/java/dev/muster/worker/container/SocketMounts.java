@@ -6,11 +6,11 @@ import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.Rebind;
 import dev.muster.worker.mount.Unhurried;
 import dev.muster.worker.runtime.ContainerSummary;
+import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Executors;
 
 /**
@@ -29,9 +29,9 @@ public final class SocketMounts {
     private SocketMounts() {}
 
     /** Returns when all containers are done. One that fails is named in the log. */
-    public static void renew(List<TaskContainer> containers, Path socket) {
+    public static void renew(Containers containers, Path socket) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var container : containers) {
+            for (var container : containers.all()) {
                 // A container that is created but not started has its mounts too.
                 int pid = container.runtime().map(ContainerSummary::pid).orElse(0);
                 for (var mount : container.mounts()) {
@@ -40,6 +40,8 @@ public final class SocketMounts {
                     }
                 }
             }
+        } catch (RuntimeFailure e) {
+            LOG.log(System.Logger.Level.WARNING, "restart the containers that mount the socket: {0}", e.getMessage());
         }
     }
 

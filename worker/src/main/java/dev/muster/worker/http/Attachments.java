@@ -7,10 +7,12 @@ import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.http.HttpFailure;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
+import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.TaskNames;
 import java.util.LinkedHashSet;
@@ -51,7 +53,13 @@ public record Attachments(NodeServices node) {
     /** The running containers in a network, by id. */
     public ObjectNode members(Containers containers, String networkId) {
         var members = Asked.JSON.createObjectNode();
-        for (var container : containers.all()) {
+        List<TaskContainer> all;
+        try {
+            all = containers.all();
+        } catch (RuntimeFailure e) {
+            throw new HttpFailure(503, "cannot list the network's containers: " + e.getMessage());
+        }
+        for (var container : all) {
             for (var attachment : of(container)) {
                 if (container.runs() && attachment.getNetworkId().equals(networkId)) {
                     var address = address(container, attachment);

@@ -67,7 +67,7 @@ public final class LocalApi implements AutoCloseable {
         metrics.addTo(routes);
         UploadedBackup.forget(host.options().dataDir);
         Path socket = host.options().socketPath();
-        SocketMounts.renew(host.worker().containers().all(), socket);
+        SocketMounts.renew(host.worker().containers(), socket);
         ready.complete(new DockerFrame(routes, host.build().version()));
         LOG.log(
                 System.Logger.Level.INFO,
