@@ -41,9 +41,9 @@ final class ClusterEvents {
      * @param attributes the object's name and, for an update, the changes worth reporting
      */
     record Event(String type, String action, String id, Map<String, String> attributes, Instant time) {
-        /** Whether the event is about an object of this host. */
+        /** Whether the event is about an object of this host, or about one of its containers in a network. */
         boolean local() {
-            return Set.of("container", "image", "volume").contains(type);
+            return Set.of("container", "image", "volume").contains(type) || attributes.containsKey("container");
         }
 
         String scope() {
@@ -54,7 +54,7 @@ final class ClusterEvents {
             Json attributesJson = Json.object();
             attributes.forEach(attributesJson::put);
             Json json = Json.object();
-            if (local() && !type.equals("volume")) {
+            if (type.equals("container") || type.equals("image")) {
                 // Many clients still read these fields of the first API versions.
                 json.put("status", action).put("id", id).some("from", attributes.getOrDefault("image", ""));
             }

@@ -13,6 +13,7 @@ import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -156,5 +157,14 @@ class ClusterEventsTest {
         change(MADE, changes -> changes.create(secret()));
 
         assertThat(since(ClusterState.EMPTY)).isEmpty();
+    }
+
+    @Test
+    void aContainerThatEntersANetworkIsAnEventOfItsHost() {
+        var event = new ClusterEvents.Event("network", "connect", "n1", Map.of("container", "c1"), Instant.EPOCH);
+
+        assertThat(event.json().node().toString())
+                .startsWith("{\"Type\":\"network\"")
+                .contains("\"scope\":\"local\"");
     }
 }

@@ -4,9 +4,11 @@ import static dev.muster.worker.task.TaskLab.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.LogStream;
+import dev.muster.api.Mount;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
+import dev.muster.api.TmpfsOptions;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
@@ -68,6 +70,10 @@ class ContainerApiTest {
                         .setContainer(TaskLab.container()
                                 .addArgs("sleep")
                                 .addArgs("100")
+                                .addMounts(Mount.newBuilder()
+                                        .setType(Mount.Type.TMPFS)
+                                        .setTarget("/fast")
+                                        .setTmpfs(TmpfsOptions.newBuilder().setSizeBytes(4096)))
                                 .addEnv("KEY=word"))
                         .setRestart(RestartPolicy.newBuilder().setCondition(condition))
                         .build());
@@ -202,7 +208,10 @@ class ContainerApiTest {
     }
 
     @Test
-    void theDescriptionHasOnlyTheVariablesThatWereSet() {
-        assertThat(client.get("/containers/web.1/json").body()).doesNotContain("HOSTNAME=");
+    void theDescriptionHasTheMountsAndVariablesThatWereSet() {
+        assertThat(client.get("/containers/web.1/json").body())
+                .contains(
+                        "\"Mounts\":[{\"Type\":\"tmpfs\",\"Target\":\"/fast\",\"TmpfsOptions\":{\"SizeBytes\":4096}}]")
+                .doesNotContain("HOSTNAME=");
     }
 }
