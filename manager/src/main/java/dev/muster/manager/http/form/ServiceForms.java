@@ -112,6 +112,7 @@ public final class ServiceForms {
             .always("Service")
             .always("Condition")
             .some("Optional")
+            .some("UnlessFailed")
             .some("Restart");
 
     public static final Form<ServiceSpec> SERVICE = Form.of(ServiceSpec.getDefaultInstance())
