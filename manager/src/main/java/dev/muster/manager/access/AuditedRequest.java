@@ -23,13 +23,20 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
     /** A larger request, such as a big stack, is recorded without its name. */
     private static final int MAX_BYTES = 64 * 1024;
 
-    private static final String CREATE_VOLUME = "POST /volumes/create";
+    /** The routes of Docker's API whose object is named in the body. */
+    private static final Set<String> NAMED_IN_JSON = Set.of(
+            "POST /volumes/create",
+            "POST /services/create",
+            "POST /networks/create",
+            "POST /secrets/create",
+            "POST /configs/create");
+
     private static final Set<String> NAMES = Set.of("id", "name", "task");
     private static final Set<String> PARTS = Set.of("spec", "annotations", "order");
     private static final JsonMapper JSON = new JsonMapper();
 
     static AuditedRequest of(String route, Exchange exchange) throws IOException {
-        if (route.equals(CREATE_VOLUME) || exchange.header("Content-Type").equals(Optional.of("application/proto"))) {
+        if (NAMED_IN_JSON.contains(route) || exchange.header("Content-Type").equals(Optional.of("application/proto"))) {
             byte[] start = exchange.body().readNBytes(MAX_BYTES);
             return new AuditedRequest(route, exchange.unread(start), Optional.of(start));
         }
@@ -48,10 +55,9 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
             }
         }
         return switch (route) {
-            case CREATE_VOLUME -> volume();
             case "POST /images/create" -> image("fromImage");
             case "GET /images/get" -> String.join(" ", exchange.queryAll("names"));
-            default -> "";
+            default -> NAMED_IN_JSON.contains(route) ? nameInJson() : "";
         };
     }
 
@@ -69,7 +75,7 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
                 .orElse("");
     }
 
-    private String volume() {
+    private String nameInJson() {
         try {
             return JSON.readTree(start.orElseThrow()).properties().stream()
                     .filter(field -> field.getKey().equalsIgnoreCase("Name"))

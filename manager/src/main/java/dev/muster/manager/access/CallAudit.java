@@ -126,7 +126,7 @@ public final class CallAudit {
         }
         var entry = entry(request, "")
                 .setCategory(Category.READ)
-                .setDetail(recorded == Recorded.VALUES ? "in services or tasks" : "in containers on any node")
+                .setDetail(recorded == Recorded.VALUES ? "in services or tasks" : "in containers")
                 .build();
         if (!limits.isRepeated(entry, clock.instant())
                 && (recorded == Recorded.CONTAINER_VALUES

@@ -166,12 +166,14 @@ class CallAuditTest {
                 .isEqualTo(403);
         var id = fixture.state().serviceNamed("db").orElseThrow().getId();
         assertThat(ask("DELETE", "/services/" + id)).isEqualTo(403);
+        ask("POST", "/secrets/create", Map.of(), "{\"Name\":\"word\",\"Data\":\"aHVudGVyMg==\"}");
 
         assertThat(entries())
                 .containsExactly(
                         "RemoveService|service nothing||failed: not found",
                         "RemoveService|service web||refused for the role viewer",
-                        "RemoveService|service db||refused for the role viewer");
+                        "RemoveService|service db||refused for the role viewer",
+                        "CreateSecret|secret word||refused for the role viewer");
     }
 
     @Test
