@@ -319,7 +319,10 @@ class AutolockIT {
     void aClusterMayBeLockedFromItsFirstMomentAndSoIsItsBackup() {
         String backup = cluster.dir() + "/locked-backup";
         type(4, "muster swarm leave").ok();
-        String told = type(4, "docker swarm init --autolock --advertise-addr " + cluster.address(4))
+        String told = type(
+                        4,
+                        "docker swarm init --force-new-cluster --autolock --advertise-addr " + cluster.address(4)
+                                + " && docker network create -d overlay --ipv6 at-once")
                 .ok();
         String own = key(4);
         assertThat(told).contains("is now a manager.", "    " + own);

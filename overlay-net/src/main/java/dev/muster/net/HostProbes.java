@@ -1,9 +1,11 @@
 package dev.muster.net;
 
 import dev.muster.api.NetworkEndpoint;
+import dev.muster.net.link.ArpProbes;
 import dev.muster.net.link.EchoSocket;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.link.OverlayBridge;
 import dev.muster.net.plan.Hearing;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
@@ -11,7 +13,9 @@ import dev.muster.net.plan.NetworkTables;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -19,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects within a second which other hosts are unreachable. Probes go to the hosts' addresses in the ingress network,
- * so they take the same path as connections. The kernels of the hosts answer even while their daemons are down.
+ * so they take the same path as connections. The kernels of the hosts answer even while their daemons are down. A host
+ * that does not answer a ping is also asked by ARP, because its settings or a firewall may drop pings.
  * Thread-safe.
  */
 final class HostProbes implements AutoCloseable {
@@ -33,6 +38,7 @@ final class HostProbes implements AutoCloseable {
     private final String link;
     private final Runnable changed;
     private @Nullable Thread thread;
+    private @Nullable ArpProbes arp;
 
     /** Address in the ingress network → data path address. */
     private volatile Map<Ipv4, String> targets = Map.of();
@@ -48,7 +54,7 @@ final class HostProbes implements AutoCloseable {
     }
 
     /** From now on, probes the other hosts that have serving tasks in these networks. */
-    synchronized void follow(Collection<NetworkTables> networks) {
+    synchronized void follow(Collection<NetworkTables> networks, Optional<OverlayBridge> ingressBridge) {
         var serving = networks.stream()
                 .flatMap(network -> network.endpoints().values().stream())
                 .filter(NetworkEndpoint::getServing)
@@ -71,6 +77,29 @@ final class HostProbes implements AutoCloseable {
         } else if (begins) {
             LockSupport.unpark(thread);
         }
+        if (arp != null && ingressBridge.filter(arp::uses).isEmpty()) {
+            closeArp();
+        }
+        if (arp == null && !next.isEmpty() && ingressBridge.isPresent()) {
+            arp = new ArpProbes(host, ingressBridge.get());
+        }
+    }
+
+    private synchronized void askByArp(Set<Ipv4> addresses) {
+        if (arp != null) {
+            arp.ask(addresses);
+        }
+    }
+
+    private synchronized Set<Ipv4> arpAnswers() {
+        return arp == null ? Set.of() : arp.answers();
+    }
+
+    private synchronized void closeArp() {
+        if (arp != null) {
+            arp.close();
+            arp = null;
+        }
     }
 
     /** The data path addresses of the hosts that do not answer. */
@@ -80,14 +109,19 @@ final class HostProbes implements AutoCloseable {
 
     private void run(EchoSocket socket) {
         var hearing = new Hearing();
+        var unanswered = new HashSet<Ipv4>();
         try (socket) {
             while (!closed) {
                 var round = targets;
                 var asked = socket.ask(round.keySet());
+                askByArp(unanswered);
                 LockSupport.parkNanos(Math.max(PAUSE.toNanos(), PAUSE_PER_HOST.toNanos() * round.size()));
-                tell(hearing.round(asked, socket.answers()).stream()
-                        .map(round::get)
-                        .collect(Collectors.toSet()));
+                var answered = new HashSet<>(socket.answers());
+                unanswered.clear();
+                unanswered.addAll(round.keySet());
+                unanswered.removeAll(answered);
+                answered.addAll(arpAnswers());
+                tell(hearing.round(asked, answered).stream().map(round::get).collect(Collectors.toSet()));
                 while (targets.isEmpty() && silent.isEmpty() && !closed) {
                     LockSupport.park();
                 }
@@ -112,6 +146,7 @@ final class HostProbes implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        closeArp();
         LockSupport.unpark(thread);
     }
 }

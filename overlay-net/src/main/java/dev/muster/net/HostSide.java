@@ -50,6 +50,7 @@ final class HostSide implements AutoCloseable {
     private final TunnelTracking tracking;
     private final int mtu;
     private final ForeignFirewalls firewalls;
+    private final Forwarding forwarding;
     private final Ipv6Ports ipv6;
     private final PortFlows flows;
     private final Hairpins hairpins;
@@ -90,7 +91,8 @@ final class HostSide implements AutoCloseable {
         this.tracking = new TunnelTracking(host);
         this.mtu = mtu;
         this.firewalls = ForeignFirewalls.open(config, host);
-        this.ipv6 = new Ipv6Ports(config, host, links);
+        this.forwarding = new Forwarding(config, host, links).start();
+        this.ipv6 = new Ipv6Ports(config, host, links, forwarding);
         this.flows = new PortFlows(host, links, false);
         this.hairpins = new Hairpins(config, host, links);
     }
@@ -108,10 +110,8 @@ final class HostSide implements AutoCloseable {
                 .map(found -> config.underlayAddress().equals(OverlayConfig.ALONE) ? ETHERNET_MTU : found)
                 .orElseThrow(() -> OverlayException.fatal("no link of this host has the data path address "
                         + config.underlayAddress() + ": choose an address of this host"));
-        links.routeInto(subnet).ifPresent(route -> {
-            throw OverlayException.fatal("the egress subnet " + subnet + " overlaps this host's route to " + route
-                    + ": choose another one (--egress-subnet)");
-        });
+        EgressSubnet.check(config, links).ifPresent(PreflightFinding::throwIfFatal);
+        OffloadWarning.log(config, links);
         links.ensureEgress(gateway, mtu);
         var table = host.call(() -> HostTable.open(tableName(config.prefix())));
         return new HostSide(config, host, links, table, mtu);
@@ -120,11 +120,13 @@ final class HostSide implements AutoCloseable {
     /** Removes all of the overlay's links and rules from the host's namespace. */
     static void remove(OverlayConfig config, NetworkNamespace host) {
         try (var links = HostLinks.open(host, config.prefix());
+                var forwarding = new Forwarding(config, host, links);
                 var table = host.call(() -> HostTable.open(tableName(config.prefix())));
                 var hairpins = new Hairpins(config, host, links)) {
             table.remove();
             hairpins.remove();
-            new Ipv6Ports(config, host, links).remove();
+            new Ipv6Ports(config, host, links, forwarding).remove();
+            forwarding.remove();
             links.removeAll();
             ForeignFirewalls.remove(config, host);
         }
@@ -198,6 +200,7 @@ final class HostSide implements AutoCloseable {
         boolean rewritten = table.check();
         flows.mend(rewritten);
         any |= rewritten;
+        any |= forwarding.mend();
         if (tracking.look()) {
             apply();
         }
@@ -383,6 +386,7 @@ final class HostSide implements AutoCloseable {
         firewalls.close();
         tracking.close();
         ipv6.close();
+        forwarding.close();
         hairpins.close();
         table.close();
         links.close();

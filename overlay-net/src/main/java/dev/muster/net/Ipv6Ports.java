@@ -1,5 +1,6 @@
 package dev.muster.net;
 
+import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.HostTable;
 import dev.muster.net.lb.NftablesException;
 import dev.muster.net.link.HostLinks;
@@ -25,6 +26,7 @@ final class Ipv6Ports implements AutoCloseable {
     private final OverlayConfig config;
     private final HostLinks links;
     private final HostTwins twins;
+    private final Forwarding forwarding;
     private final PortFlows flows;
     private @Nullable HostTable table;
     private @Nullable Wanted wanted;
@@ -38,7 +40,8 @@ final class Ipv6Ports implements AutoCloseable {
      */
     record Wanted(HostTable.State state, Optional<InterfaceAddress> ingress, Set<Ipv4> tasks, Set<Ipv4> stopping) {}
 
-    Ipv6Ports(OverlayConfig config, NetworkNamespace host, HostLinks links) {
+    Ipv6Ports(OverlayConfig config, NetworkNamespace host, HostLinks links, Forwarding forwarding) {
+        this.forwarding = forwarding;
         this.config = config;
         this.links = links;
         this.twins = new HostTwins(host, links.socket());
@@ -89,7 +92,7 @@ final class Ipv6Ports implements AutoCloseable {
         table = table == null ? openTable() : table;
         // The table first: it keeps containers away from the host.
         flows.follow(now, table.apply(now.state));
-        twins.forward();
+        forwarding.enable(ForwardTable.Version.V6);
         var local = now.state.hostPorts().values().stream()
                 .map(HostTable.Target::address)
                 .collect(Collectors.toSet());

@@ -87,7 +87,7 @@ final class LocalNetwork implements AutoCloseable {
                 tables.network().getVni(),
                 tables.nodeAddress(),
                 tables.subnets(),
-                tables.mtu(mtu),
+                mtu,
                 tables.ingress(),
                 tables.ipv6());
         var pin = PIN_PREFIX + tables.id();

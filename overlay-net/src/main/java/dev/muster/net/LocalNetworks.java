@@ -134,7 +134,7 @@ final class LocalNetworks implements AutoCloseable {
     }
 
     private LocalNetwork open(NetworkTables tables) {
-        int mtu = host.mtu() - VXLAN_OVERHEAD - (tables.encrypted() ? Tunnels.OVERHEAD : 0);
+        int mtu = tables.mtu(host.mtu(), VXLAN_OVERHEAD + (tables.encrypted() ? Tunnels.OVERHEAD : 0));
         try {
             return LocalNetwork.open(tables, mtu, underlay, pins, carrier(tables), shortcuts);
         } catch (RuntimeException e) {

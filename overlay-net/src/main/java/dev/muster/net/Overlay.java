@@ -151,7 +151,9 @@ public final class Overlay implements AutoCloseable {
         sandboxes.welcome(found);
         programmed = true;
         dns.names(networks.names());
-        tolerate("probes of other hosts", () -> probes.follow(desired.values()));
+        tolerate(
+                "probes of other hosts",
+                () -> probes.follow(desired.values(), networks.ingress().map(LocalNetwork::bridge)));
         problems.found(Problems.Source.TABLES, found);
         return found;
     }
@@ -362,11 +364,16 @@ public final class Overlay implements AutoCloseable {
     }
 
     /**
-     * Lists what the host lacks, after trying to load kernel modules and to change settings. Empty if the host is
+     * Lists what the host lacks, after trying to load kernel modules. Empty if the host is
      * ready.
      */
     public static List<PreflightFinding> preflight(OverlayConfig config) {
         return Preflight.of(config);
+    }
+
+    /** Throws {@link OverlayException} if another program, such as Docker's swarm, uses the cluster's data path port. */
+    public static void requireFreePort(OverlayConfig config) {
+        Preflight.ofPort(config).forEach(PreflightFinding::throwIfFatal);
     }
 
     /** Removes everything that any overlay with this configuration has made. None may be open. */

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  *     nftables table ({@code muster-mu}): two nodes in one network namespace need different ones
  * @param underlayAddress this node's IPv4 address that VXLAN peers send to
  * @param vxlanPort the cluster's data path port, UDP
- * @param egressSubnet the node-local subnet through which containers reach the outside; must not overlap a route of the
- *     host
+ * @param egressSubnet the node-local subnet through which containers reach the outside; must not contain a network of
+ *     the host
  * @param resolvConf the host's resolver configuration, read again when it changes; names that no network knows go to
  *     its servers
  * @param hostNetns the host's network namespace; absent: the one of this process
@@ -37,6 +37,8 @@ public record OverlayConfig(
     public enum Permission {
         /** Keep marked rules in other firewalls. */
         OPEN_FIREWALL,
+        /** Leave forwarding between the host's other networks open after switching it on. */
+        ROUTING,
         /** Publish ports on its IPv6 addresses too, which switches IPv6 forwarding on. */
         IPV6_PORTS
     }

@@ -12,10 +12,8 @@ import dev.muster.net.link.LinkKind;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.Sysctl;
-import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,10 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that the host has what the overlay needs. It tries to load modules and to change settings before it reports a
+ * Checks that the host has what the overlay needs. It tries to load modules before it reports a
  * problem.
  */
 final class Preflight {
@@ -113,21 +112,35 @@ final class Preflight {
                     "Install the package nftables (libnftables1).");
             return;
         }
-        NetworkNamespace.scratch(NftablesProbe::problem)
-                .ifPresent(problem -> fatal(
-                        "nftables",
-                        "The kernel refuses the overlay's tables: " + problem,
-                        "Boot a kernel from 5.16 on with nftables, NAT, fib, numgen, masquerade, reject, timeouts and"
-                                + " zones of connections, and netfilter egress (Debian 12's has them)."));
+        var problem = NetworkNamespace.scratch(NftablesProbe::problem);
+        if (problem.isPresent()) {
+            fatal(
+                    "nftables",
+                    "The kernel refuses the overlay's tables: " + problem.get(),
+                    "Boot a kernel from 5.16 on with nftables, NAT, fib, numgen, masquerade, reject, timeouts and"
+                            + " zones of connections (Debian 12's has them).");
+        } else {
+            mesh().ifPresent(findings::add);
+        }
+    }
+
+    /** Says that tasks with ports in the routing mesh cannot run on this kernel; empty if they can. */
+    static Optional<PreflightFinding> mesh() {
+        return NetworkNamespace.scratch(NftablesProbe::meshProblem)
+                .map(problem -> new PreflightFinding(
+                        WARNING,
+                        "mesh",
+                        "Tasks that publish ports in the routing mesh cannot run on this kernel: "
+                                + problem.lines().findFirst().orElse("") + ".",
+                        "Publish with mode=host, or boot a kernel with netfilter's egress hook: 5.16 or later (on Ubuntu"
+                                + " 22.04: apt install linux-generic-hwe-22.04)."));
     }
 
     private void forwarding(NetworkNamespace host) {
-        try {
-            host.run(() -> Sysctl.write("ipv4/ip_forward", 1));
-        } catch (UncheckedIOException e) {
+        if (!host.call(() -> Sysctl.canBe("ipv4/ip_forward", 1))) {
             fatal(
                     "ip_forward",
-                    "IPv4 forwarding is off and cannot be switched on: " + e.getMessage() + ".",
+                    "IPv4 forwarding is off and cannot be switched on.",
                     "Set net.ipv4.ip_forward=1 (sysctl -w, and in /etc/sysctl.d).");
         }
     }
@@ -147,25 +160,34 @@ final class Preflight {
                                 + (mtu.get() - VXLAN_OVERHEAD) + ".",
                         "Raise it to 1500 where the network allows.");
             }
-            links.routeInto(InterfaceAddress.parse(config.egressSubnet()).subnet())
-                    .ifPresent(route -> fatal(
-                            "egress",
-                            "The egress subnet " + config.egressSubnet() + " overlaps this host's route to " + route
-                                    + ".",
-                            "Choose another one for it (--egress-subnet)."));
+            EgressSubnet.check(config, links).ifPresent(findings::add);
         }
     }
 
-    /** If this host already has overlay networks, their own devices use the port. */
+    /** A host in no cluster does not need the port, and its cluster may have another one. */
     private void port(NetworkNamespace host) {
-        boolean ours =
-                !LocalNetwork.pinned(new NamespacePins(Overlay.pins(config))).isEmpty();
-        if (!ours && !host.call(this::portIsFree)) {
-            fatal(
+        if (portIsTaken(host)) {
+            findings.add(new PreflightFinding(
+                    config.underlayAddress().equals(OverlayConfig.ALONE) ? WARNING : FATAL,
                     "vxlan-port",
-                    "UDP port " + config.vxlanPort() + " is in use on this host.",
-                    "Stop what uses it (another overlay, such as Docker's?), or choose another data path port.");
+                    "UDP port " + config.vxlanPort() + " is in use on this host: a cluster with this data path port"
+                            + " cannot have networks here.",
+                    "Stop what uses it (Docker's swarm?), or create the cluster with another --data-path-port."));
         }
+    }
+
+    /** Only the check of the data path port. */
+    static List<PreflightFinding> ofPort(OverlayConfig config) {
+        var preflight = new Preflight(config);
+        try (var host = config.hostNetns().map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess)) {
+            preflight.port(host);
+        }
+        return List.copyOf(preflight.findings);
+    }
+
+    /** If this host already has overlay networks, their own devices use the port. */
+    private boolean portIsTaken(NetworkNamespace host) {
+        return LocalNetwork.pinned(new NamespacePins(Overlay.pins(config))).isEmpty() && !host.call(this::portIsFree);
     }
 
     private boolean portIsFree() {

@@ -19,4 +19,10 @@ public record PreflightFinding(Severity severity, String check, String problem, 
     public String toString() {
         return severity + " " + check + ": " + problem + " " + remedy;
     }
+
+    void throwIfFatal() {
+        if (severity == Severity.FATAL) {
+            throw OverlayException.fatal(problem + " " + remedy);
+        }
+    }
 }

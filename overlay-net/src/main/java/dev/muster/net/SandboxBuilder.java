@@ -4,6 +4,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.dns.ResolverSockets;
 import dev.muster.net.lb.Nftables;
+import dev.muster.net.lb.NftablesException;
 import dev.muster.net.lb.SandboxTable;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
@@ -90,6 +91,11 @@ final class SandboxBuilder {
             nftables.run(SandboxTable.first(sockets.udpPort(), sockets.tcpPort(), ingress(plugs, egress, true)));
         } catch (RuntimeException e) {
             sockets.close();
+            if (e instanceof NftablesException && ingress(plugs, egress, true).isPresent()) {
+                Preflight.mesh().ifPresent(missing -> {
+                    throw OverlayException.fatal(missing.problem() + " " + missing.remedy());
+                });
+            }
             throw e;
         }
         return sockets;

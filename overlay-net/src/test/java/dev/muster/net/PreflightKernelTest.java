@@ -1,16 +1,19 @@
 package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
-import dev.muster.net.link.Sysctl;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,9 +94,49 @@ final class PreflightKernelTest {
     }
 
     @Test
-    void switchesForwardingOnByItself() {
-        host.run(() -> Sysctl.write("ipv4/ip_forward", 0));
-        assertThat(Overlay.preflight(config("10.88.0.1", "172.18.0.0/16"))).isEmpty();
-        assertThat(host.call(() -> Sysctl.read("ipv4/ip_forward"))).contains("1");
+    void aTakenDataPathPortStopsOnlyAClusterThatNeedsIt() {
+        try (var traffic = new Traffic()) {
+            traffic.serveUdp(host, 4789, "Docker's swarm");
+            assertThat(checks(config(OverlayConfig.ALONE, "172.18.0.0/16"))).containsExactly("WARNING vxlan-port");
+            var config = config("10.88.0.1", "172.18.0.0/16");
+            assertThatThrownBy(() -> Overlay.requireFreePort(config)).hasMessageContaining("--data-path-port");
+            Overlay.requireFreePort(config.withVxlanPort(4790));
+        }
+    }
+
+    @Test
+    void aFreeEgressSubnetIsChosenAndKeptAndOnceInUseStopsNothing() {
+        var memory = lab.directory().resolve("egress-subnet");
+        var standard = config("10.88.0.1", "172.18.0.0/16");
+        Lab.shell(host, """
+            ip route add 0.0.0.0/1 via 10.88.0.254; ip route add 128.0.0.0/1 dev eth0
+            ip link add docker_gwbridge up type bridge; ip addr add 172.18.0.1/16 dev docker_gwbridge
+            """);
+        assertThat(EgressSubnet.choose(standard, memory)).isEqualTo("172.19.0.0/16");
+        Lab.shell(host, "ip link delete docker_gwbridge");
+        assertThat(EgressSubnet.choose(standard, memory)).as("remembered").isEqualTo("172.19.0.0/16");
+        var config = standard.withEgressSubnet("172.19.0.0/16");
+        assertThat(checks(config)).isEmpty();
+
+        Overlay.open(config, InstantSource.system(), System::nanoTime, new SplittableRandom())
+                .close();
+        Lab.shell(host, "ip route add 172.19.5.0/24 dev eth0");
+        assertThat(EgressSubnet.choose(standard, memory)).as("in use").isEqualTo("172.19.0.0/16");
+        assertThat(checks(config)).containsExactly("WARNING egress");
+        Overlay.open(config, InstantSource.system(), System::nanoTime, new SplittableRandom())
+                .close();
+
+        Overlay.destroyAll(config);
+        assertThat(EgressSubnet.choose(standard, memory)).as("after a reboot").isEqualTo("172.18.0.0/16");
+    }
+
+    @Test
+    void vmwaresCardIsNamedWithItsRemedy() throws IOException {
+        for (var driver : List.of("vmxnet3", "virtio_net")) {
+            var device = Files.createDirectories(lab.directory().resolve(driver + "/device"));
+            Files.createSymbolicLink(device.resolve("driver"), Path.of("../../bus/pci/drivers", driver));
+        }
+        assertThat(OffloadWarning.of(lab.directory(), "vmxnet3").orElseThrow()).contains("ethtool -K");
+        assertThat(OffloadWarning.of(lab.directory(), "virtio_net")).isEmpty();
     }
 }

@@ -1,6 +1,8 @@
 package dev.muster.worker;
 
 import dev.muster.api.GenericResource;
+import dev.muster.net.EgressSubnet;
+import dev.muster.net.Overlay;
 import dev.muster.net.OverlayConfig;
 import dev.muster.worker.image.RegistrySettings;
 import dev.muster.worker.runtime.containerd.ContainerdConfig;
@@ -23,7 +25,7 @@ import java.util.Set;
  * @param cgroupParent absolute path below each hierarchy; empty: /muster
  * @param resolvConf the host's resolver configuration
  * @param overlayPrefix the name prefix of links and tables in the host's network namespace
- * @param egressSubnet the subnet through which containers reach the outside
+ * @param egressSubnet the subnet through which containers reach the outside; empty: a free one is chosen
  * @param hostNetns the host's network namespace; empty: the namespace of this process
  * @param host the facts that the node reports about itself
  */
@@ -75,15 +77,28 @@ public record WorkerConfig(
                 own.dataDir(), own.runDir(), containerd, own.namespace(), cgroupParent, ociRuntime, own.initBinary());
     }
 
+    /** The egress subnet that is in use, or would be used now. */
+    public String currentEgressSubnet() {
+        return overlayConfig(OverlayConfig.ALONE, OverlayConfig.UNUSED_VXLAN_PORT)
+                .egressSubnet();
+    }
+
+    /** Throws {@code OverlayException} if this host cannot have networks with that data path port. */
+    public void requireDataPathPort(String address, int port) {
+        Overlay.requireFreePort(overlayConfig(address, port));
+    }
+
     OverlayConfig overlayConfig(String underlayAddress, int vxlanPort) {
-        return new OverlayConfig(
+        var config = new OverlayConfig(
                 runDir.resolve("network").toAbsolutePath(),
                 overlayPrefix,
                 underlayAddress,
                 vxlanPort,
-                egressSubnet,
+                OverlayConfig.DEFAULT_EGRESS_SUBNET,
                 resolvConf,
                 hostNetns,
                 overlayPermissions);
+        return config.withEgressSubnet(
+                egressSubnet.isEmpty() ? EgressSubnet.choose(config, dataDir.resolve("egress-subnet")) : egressSubnet);
     }
 }

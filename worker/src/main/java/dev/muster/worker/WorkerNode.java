@@ -152,6 +152,7 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     private SandboxNetwork openNetwork(String underlayAddress, int vxlanPort) {
+        config.requireDataPathPort(underlayAddress, vxlanPort);
         var overlay = Overlay.open(
                 config.overlayConfig(underlayAddress, vxlanPort),
                 sources.clock(),

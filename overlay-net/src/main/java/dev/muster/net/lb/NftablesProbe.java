@@ -38,6 +38,16 @@ public final class NftablesProbe {
                             new TreeMap<>(),
                             Map.of(),
                             Set.of(new HostTable.Target(SAMPLE, 80)))));
+            nftables.run(SandboxTable.anew(1, 1, Optional.empty()));
+            return Optional.empty();
+        } catch (NftablesException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Likewise for the tables of tasks with ports in the routing mesh, which need netfilter's egress hook. */
+    public static Optional<String> meshProblem() {
+        try (var nftables = Nftables.open()) {
             nftables.run(SandboxTable.anew(
                     1,
                     1,

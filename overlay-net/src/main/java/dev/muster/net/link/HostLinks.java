@@ -1,6 +1,7 @@
 package dev.muster.net.link;
 
 import dev.muster.api.Subnet;
+import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
@@ -64,11 +65,14 @@ public final class HostLinks implements AutoCloseable {
 
     /** MTU of the link that has this address; absent: none has it. */
     public Optional<Integer> mtuOf(Ipv4 address) {
+        return linkOf(address).map(Links.Link::mtu);
+    }
+
+    private Optional<Links.Link> linkOf(Ipv4 address) {
         var links = Links.list(socket);
         return Addresses.list(socket).stream()
                 .filter(candidate -> candidate.address().address().equals(address))
                 .flatMap(found -> links.stream().filter(link -> link.index() == found.index()))
-                .map(Links.Link::mtu)
                 .findFirst();
     }
 
@@ -81,14 +85,34 @@ public final class HostLinks implements AutoCloseable {
         return octets.map(Connections::address).collect(Collectors.toSet());
     }
 
-    /** Finds a route of the host that overlaps the subnet, ignoring routes through our own bridge. */
-    public Optional<Subnet> routeInto(Subnet subnet) {
+    /** The host's routes, without those through our own bridge. */
+    public HostRoutes routes() {
         var own = index(egressLink());
-        return Routes.list(socket).stream()
+        return new HostRoutes(Routes.list(socket).stream()
                 .filter(route -> own.filter(index -> index == route.link()).isEmpty())
-                .map(Routes.Route::destination)
-                .filter(subnet::overlaps)
-                .findFirst();
+                .map(route -> new HostRoutes.Route(route.destination(), route.onLink()))
+                .toList());
+    }
+
+    /** The subnet of the egress bridge, if an earlier daemon has made one. */
+    public Optional<Subnet> egressSubnet() {
+        return index(egressLink())
+                .flatMap(bridge -> Addresses.list(socket).stream()
+                        .filter(address -> address.index() == bridge)
+                        .map(address -> address.address().subnet())
+                        .findFirst());
+    }
+
+    /** The name of the link that has this address. */
+    public Optional<String> nameOf(Ipv4 address) {
+        return linkOf(address).map(Links.Link::name);
+    }
+
+    /** Whether the host has a bridge that is not ours, as Docker and libvirt make them. */
+    public boolean hasOtherBridge() {
+        return Links.list(socket).stream()
+                .anyMatch(link -> link.kind().equals(Optional.of("bridge"))
+                        && !link.name().equals(egressLink()));
     }
 
     /**
@@ -113,7 +137,6 @@ public final class HostLinks implements AutoCloseable {
         }
         socket.execute(List.of(Links.up(bridge), Addresses.add(bridge, gateway), Routes.connected(bridge, gateway)));
         host.run(() -> {
-            Sysctl.write("ipv4/ip_forward", 1);
             Sysctl.raiseIfPresent("ipv4/neigh/default/gc_thresh1", 8192);
             Sysctl.raiseIfPresent("ipv4/neigh/default/gc_thresh2", 32768);
             Sysctl.raiseIfPresent("ipv4/neigh/default/gc_thresh3", 65536);

@@ -33,7 +33,7 @@ public final class OverlayBridge implements AutoCloseable {
     // Interface indexes are ours to choose, so that a whole set-up is one batch. Low ones are taken by the tunnels that
     // some kernels put into every namespace.
     private static final int BRIDGE_INDEX = 100;
-    private static final int TUNNEL_INDEX = 101;
+    static final int TUNNEL_INDEX = 101;
     private static final int HOST_INDEX = 102;
     private static final int FIRST_PORT_INDEX = 1000;
 

@@ -32,8 +32,8 @@ final class Routes {
 
     private Routes() {}
 
-    /** A unicast route of the main table with the link that it leaves by. */
-    record Route(Subnet destination, int link) {}
+    /** A unicast route of the main table with the link that it leaves by; on-link: without a gateway. */
+    record Route(Subnet destination, int link, boolean onLink) {}
 
     static NetlinkRequest defaultRoute(Ipv4 gateway, int index) {
         return defaultRoute(gateway, index, RT_TABLE_MAIN);
@@ -90,7 +90,8 @@ final class Routes {
                 reply.bytes(RTA_DST)
                         .ifPresent(destination -> routes.add(new Route(
                                 new Subnet(Ipv4.of(destination).number(), reply.byteAt(1)),
-                                reply.number(RTA_OIF).orElse(0))));
+                                reply.number(RTA_OIF).orElse(0),
+                                reply.byteAt(6) != RT_SCOPE_UNIVERSE)));
             }
         }
         return routes;

@@ -39,6 +39,11 @@ public final class Sysctl {
         }
     }
 
+    /** Whether a setting has the value, or could be given it. */
+    public static boolean canBe(String name, int value) {
+        return read(name).equals(Optional.of(Integer.toString(value))) || Files.isWritable(ROOT.resolve(name));
+    }
+
     /** Writes a setting that some kernels lack. */
     public static void writeIfPresent(String name, int value) {
         if (Files.exists(ROOT.resolve(name))) {

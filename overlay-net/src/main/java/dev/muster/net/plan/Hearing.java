@@ -7,8 +7,8 @@ import java.util.Set;
 
 /**
  * Decides from rounds of probes which hosts are silent. It counts rounds, not time, so a pause of this process does not
- * make other hosts look silent. A host that has never answered is not judged: it runs an older version, or a firewall
- * drops the probes. Not thread-safe.
+ * make other hosts look silent. A host that has never answered is not judged: it may still be joining the
+ * network. Not thread-safe.
  */
 public final class Hearing {
     private static final int MISSES = 3;

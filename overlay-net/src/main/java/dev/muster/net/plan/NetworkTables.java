@@ -29,6 +29,8 @@ public record NetworkTables(
         SortedMap<String, NetworkPeer> peers,
         SortedMap<String, NetworkEndpoint> endpoints,
         SortedMap<String, NetworkService> services) {
+    private static final int ETHERNET_MTU = 1500;
+
     /** VXLAN network identifiers have 24 bits (RFC 7348). */
     private static final int MAX_VNI = (1 << 24) - 1;
 
@@ -138,13 +140,17 @@ public record NetworkTables(
     }
 
     /**
-     * The MTU of the network: the value in its spec, limited by the data path.
+     * The MTU of the network: the value in its spec, limited by the data path. Without one, packets fit into Ethernet's
+     * usual 1500 bytes, because a link with jumbo frames says nothing about the paths to other hosts.
      *
-     * @param most the largest MTU that the data path allows
+     * @param linkMtu the MTU of the host's link
+     * @param overhead the bytes that the tunnels add
      */
-    public int mtu(int most) {
+    public int mtu(int linkMtu, int overhead) {
         var asked = network.getSpec().getDriver().getOptionsOrDefault(NetworkFeatures.MTU, "");
-        return asked.matches("[0-9]{1,5}") ? Math.min(most, Integer.parseInt(asked)) : most;
+        return asked.matches("[0-9]{1,5}")
+                ? Math.min(linkMtu - overhead, Integer.parseInt(asked))
+                : Math.min(linkMtu, ETHERNET_MTU) - overhead;
     }
 
     public boolean ingress() {

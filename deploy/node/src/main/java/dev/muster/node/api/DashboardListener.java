@@ -75,7 +75,7 @@ final class DashboardListener implements AutoCloseable {
                         settings.proxySecret(),
                         () -> unproven.isEmpty(),
                         settings.roles(),
-                        host.options().egressSubnet));
+                        host.workerConfig().currentEgressSubnet()));
         var clock = host.sources().clock();
         var random = host.sources().secureRandom();
         var sessions = new Sessions(() -> manager.keys().shared("dashboard"), this::state, clock);
@@ -184,7 +184,8 @@ final class DashboardListener implements AutoCloseable {
 
     /** The address at which this host's containers reach the host. */
     private String gateway() {
-        var subnet = InterfaceAddress.parse(host.options().egressSubnet).subnet();
+        var subnet = InterfaceAddress.parse(host.workerConfig().currentEgressSubnet())
+                .subnet();
         return EgressPool.gateway(subnet).address().toString();
     }
 

@@ -82,7 +82,12 @@ public final class LocalApi implements AutoCloseable {
      */
     private static void link(Path link, Path socket) throws IOException {
         if (Files.exists(link) && !Files.isSameFile(link, socket)) {
-            throw new IOException(link + " belongs to another program: stop it and remove the file");
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} belongs to another program, and does not lead to this daemon: stop that program, remove the"
+                            + " file and restart musterd",
+                    link);
+            return;
         }
         if (!Files.exists(link) || Files.isSymbolicLink(link)) {
             Files.deleteIfExists(link);

@@ -60,7 +60,7 @@ final class DaemonKeys {
             "bip", "set the subnet of this host's containers with \"default-address-pools\" or --egress-subnet",
             "fixed-cidr", "set the subnet of this host's containers with \"default-address-pools\" or --egress-subnet",
             "mtu",
-                    "networks follow the MTU of the host's interface; for a smaller one, create them with --opt com.docker.network.driver.mtu=N",
+                    "networks follow the MTU of the host's interface, up to 1500; for another one, create them with --opt com.docker.network.driver.mtu=N",
             "runtimes", "choose the one program that starts containers with --oci-runtime");
 
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cntrl}|=\\h|\\h(=|$)");
@@ -116,6 +116,7 @@ final class DaemonKeys {
                 throw new IllegalArgumentException(
                         "names Docker's own data: remove it, and give Muster another directory with --data-dir");
             case "tls", "tlsverify" -> truth(value);
+            case "ip-forward-no-drop" -> add(key, truth(value) ? "true" : "");
             case "debug" -> add("log-level", truth(value) ? "DEBUG" : "");
             case "log-level" -> add("log-level", file.path("debug").asBoolean() ? "" : level(text(value)));
             case "storage-opts" ->

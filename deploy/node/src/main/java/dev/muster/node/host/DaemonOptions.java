@@ -173,8 +173,14 @@ public final class DaemonOptions {
     @Option(
             names = "--egress-subnet",
             paramLabel = "CIDR",
-            description = "The subnet for outgoing traffic of this host's containers (default: ${DEFAULT-VALUE}).")
-    public String egressSubnet = "172.18.0.0/16";
+            description = "The subnet for outgoing traffic of this host's containers (default: the first free one"
+                    + " from 172.18.0.0/16 on).")
+    public String egressSubnet = "";
+
+    @Option(
+            names = "--ip-forward-no-drop",
+            description = "Let this host route between its other networks, also if Muster has switched forwarding on.")
+    public boolean ipForwardNoDrop;
 
     @Option(
             names = "--open-firewall",
@@ -276,6 +282,9 @@ public final class DaemonOptions {
         var given = EnumSet.noneOf(OverlayConfig.Permission.class);
         if (openFirewall) {
             given.add(OverlayConfig.Permission.OPEN_FIREWALL);
+        }
+        if (ipForwardNoDrop) {
+            given.add(OverlayConfig.Permission.ROUTING);
         }
         if (!noIpv6Ports) {
             given.add(OverlayConfig.Permission.IPV6_PORTS);

@@ -26,6 +26,7 @@ public final class Host implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Host.class.getName());
 
     private final DaemonOptions options;
+    private final WorkerConfig config;
     private final BuildFacts build;
     private final TimeAndRandomness sources;
     private final PrometheusMeterRegistry meters;
@@ -45,6 +46,7 @@ public final class Host implements AutoCloseable {
             List<String> warnings,
             WorkerNode worker) {
         this.options = options;
+        this.config = workerConfig(options, build, facts);
         this.build = build;
         this.sources = sources;
         this.meters = meters;
@@ -118,6 +120,10 @@ public final class Host implements AutoCloseable {
 
     public DaemonOptions options() {
         return options;
+    }
+
+    public WorkerConfig workerConfig() {
+        return config;
     }
 
     public BuildFacts build() {

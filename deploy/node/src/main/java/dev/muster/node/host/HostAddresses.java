@@ -10,10 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The addresses of this host by interface, and the choice of the address to advertise. Immutable. */
 public record HostAddresses(SortedMap<String, List<String>> byInterface) {
+    /** The bridges of Docker, Podman and libvirt, whose addresses no other host reaches. */
+    private static final Pattern CONTAINER_BRIDGE =
+            Pattern.compile("docker0|docker_gwbridge|br-[0-9a-f]{12}|podman[0-9]+|virbr[0-9]+");
+
     /** Interfaces that are up and neither loopback nor the overlay's own, with their IPv4 addresses. */
     public static HostAddresses observe(String ownPrefix) {
         SortedMap<String, List<String>> found = new TreeMap<>();
@@ -94,7 +99,11 @@ public record HostAddresses(SortedMap<String, List<String>> byInterface) {
 
     private String onlyCandidate(String option) {
         List<String> all = new ArrayList<>();
-        byInterface.values().forEach(all::addAll);
+        byInterface.forEach((link, addresses) -> {
+            if (!CONTAINER_BRIDGE.matcher(link).matches()) {
+                all.addAll(addresses);
+            }
+        });
         if (all.size() == 1) {
             return all.getFirst();
         }

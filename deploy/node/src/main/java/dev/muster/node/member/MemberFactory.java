@@ -9,6 +9,8 @@ import dev.muster.manager.assembly.NewCluster;
 import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.recovery.ManagerRecovery;
+import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.net.OverlayException;
 import dev.muster.node.host.Host;
 import dev.muster.pki.Enrollment;
 import dev.muster.pki.NodeIdentity;
@@ -48,6 +50,7 @@ public final class MemberFactory {
                             membership.dataPathAddress(),
                             host.worker().description()),
                     host.sources());
+            requireDataPathPort(membership, request.getDataPathPort());
             TlsContexts tls = tls(cluster.identity());
             LocalManager manager = manager(membership, tls);
             manager.found(cluster);
@@ -55,6 +58,17 @@ public final class MemberFactory {
             return begin(membership, tls, manager);
         } catch (ManagerFailure e) {
             throw new ControlFailure(RpcCode.INTERNAL, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The port cannot be changed later. */
+    private void requireDataPathPort(Membership membership, int port) {
+        try {
+            host.workerConfig()
+                    .requireDataPathPort(
+                            membership.dataPathAddress(), port == 0 ? ClusterSettings.DATA_PATH_PORT : port);
+        } catch (OverlayException e) {
+            throw ControlFailure.invalid(String.valueOf(e.getMessage()));
         }
     }
 

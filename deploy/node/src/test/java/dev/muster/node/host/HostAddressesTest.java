@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +51,14 @@ class HostAddressesTest {
         assertThat(HostPort.parse("m1:99", 2377)).isEqualTo(new HostPort("m1", 99));
         assertThatThrownBy(() -> HostPort.parse("m1:http", 2377)).hasMessageContaining("'m1:http' is not HOST:PORT");
         assertThatThrownBy(() -> HostPort.parse("m1:70000", 2377)).hasMessageContaining("70000");
+    }
+
+    @Test
+    void dockersBridgesAreNoCandidates() {
+        var addresses = new HostAddresses(new TreeMap<>(Map.of(
+                "docker0", List.of("172.17.0.1"),
+                "br-0123456789ab", List.of("172.19.0.1"),
+                "eth0", List.of("192.168.1.5"))));
+        assertThat(addresses.resolve("", "--advertise-addr")).isEqualTo("192.168.1.5");
     }
 }

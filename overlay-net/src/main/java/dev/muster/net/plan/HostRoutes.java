@@ -1,0 +1,59 @@
+package dev.muster.net.plan;
+
+import dev.muster.api.Subnet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Which egress subnets go together with the routes of a host. Pure. */
+public record HostRoutes(List<Route> routes) {
+    /** Wider routes stand for the default route: OpenVPN adds 0.0.0.0/1 and 128.0.0.0/1. */
+    private static final int WIDEST_PREFIX = 8;
+
+    /** A route; on-link: its destination is reached without a gateway. */
+    public record Route(Subnet destination, boolean onLink) {}
+
+    public HostRoutes {
+        routes = routes.stream()
+                .filter(route -> route.destination().prefixBits() >= WIDEST_PREFIX)
+                .toList();
+    }
+
+    /** A network of this host inside the subnet: its addresses would be used twice. */
+    public Optional<Subnet> conflict(Subnet subnet) {
+        return inside(subnet).filter(Route::onLink).map(Route::destination).findFirst();
+    }
+
+    /** Any route that overlaps the subnet: a part of its destination would be out of reach. */
+    public Optional<Subnet> overlap(Subnet subnet) {
+        return routes.stream().map(Route::destination).filter(subnet::overlaps).findFirst();
+    }
+
+    /** Whether the route to the subnet would win for all of its addresses. */
+    public boolean allows(Subnet subnet) {
+        return inside(subnet).findAny().isEmpty();
+    }
+
+    private Stream<Route> inside(Subnet subnet) {
+        return routes.stream()
+                .filter(route -> route.destination().overlaps(subnet)
+                        && route.destination().prefixBits() >= subnet.prefixBits());
+    }
+
+    /** The first subnet that no route overlaps, or else the first that only wider routes overlap. */
+    public Optional<Subnet> choose() {
+        return candidates()
+                .filter(subnet -> overlap(subnet).isEmpty())
+                .findFirst()
+                .or(() -> candidates().filter(this::allows).findFirst());
+    }
+
+    /** Private subnets outside of 10.0.0.0/8, where the overlay networks are. Home networks begin at 192.168.0.0. */
+    private static Stream<Subnet> candidates() {
+        return Stream.concat(
+                        IntStream.rangeClosed(18, 31).mapToObj(second -> "172." + second + ".0.0/16"),
+                        IntStream.range(1, 16).mapToObj(step -> "192.168." + (256 - 16 * step) + ".0/20"))
+                .map(text -> Subnet.parse(text).orElseThrow());
+    }
+}
