@@ -319,10 +319,8 @@ class AutolockIT {
     void aClusterMayBeLockedFromItsFirstMomentAndSoIsItsBackup() {
         String backup = cluster.dir() + "/locked-backup";
         type(4, "muster swarm leave").ok();
-        String told = type(
-                        4,
-                        "docker swarm init --force-new-cluster --autolock --advertise-addr " + cluster.address(4)
-                                + " && docker network create -d overlay --ipv6 at-once")
+        String init = "docker swarm init --force-new-cluster --autolock --advertise-addr " + cluster.address(4);
+        String told = type(4, init + " && docker network create -d overlay --ipv6 six")
                 .ok();
         String own = key(4);
         assertThat(told).contains("is now a manager.", "    " + own);
