@@ -119,8 +119,10 @@ public final class Nftables implements AutoCloseable {
         }
     }
 
+    /** The first error and the command that it quotes. The other errors mostly follow from it. */
     private static String shortened(String errors) {
-        var stripped = errors.strip();
+        var stripped = String.join(
+                ": ", errors.strip().lines().limit(2).map(String::strip).toList());
         if (stripped.isEmpty()) {
             return "failed without a reason";
         }

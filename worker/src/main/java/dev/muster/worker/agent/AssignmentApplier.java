@@ -342,7 +342,6 @@ final class AssignmentApplier implements AutoCloseable {
                 .toList();
     }
 
-    /** One line: errors of nftables quote the command that has failed. */
     private static String shortened(String message) {
         var line = message.strip().replaceAll("\\s+", " ");
         return line.length() <= MAX_PROBLEM_LENGTH ? line : line.substring(0, MAX_PROBLEM_LENGTH) + "…";
