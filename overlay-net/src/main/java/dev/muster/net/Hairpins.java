@@ -18,6 +18,7 @@ final class Hairpins implements AutoCloseable {
     private final HostLinks links;
     private final EgressTable table;
     private Set<Ipv4> open = Set.of();
+    private boolean written;
 
     Hairpins(OverlayConfig config, NetworkNamespace host, HostLinks links) {
         this.links = links;
@@ -25,7 +26,7 @@ final class Hairpins implements AutoCloseable {
     }
 
     /**
-     * Opens the ports of these containers, and repairs the table.
+     * Opens the ports of these containers, and repairs the table. It is removed when no container needs it.
      *
      * @throws NftablesException if the kernel refuses the table; all ports are isolated then
      */
@@ -33,12 +34,17 @@ final class Hairpins implements AutoCloseable {
         try {
             if (!publishers.isEmpty()) {
                 table.apply(new Mac(gateway));
+                written = true;
             }
         } catch (NftablesException e) {
             links.hairpins(Set.of());
             throw e;
         }
         links.hairpins(publishers);
+        if (publishers.isEmpty() && written) {
+            table.remove();
+            written = false;
+        }
     }
 
     /** The same without failing: a port must open for other hosts in any case. The periodic check reports the failure. */

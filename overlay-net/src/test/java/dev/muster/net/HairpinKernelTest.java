@@ -88,6 +88,13 @@ final class HairpinKernelTest {
     }
 
     @Test
+    void theTableGoesWithTheLastPort() {
+        assertThat(Lab.shell(host, "nft list tables bridge")).isNotEmpty();
+        cluster.overlays.get("a").detach("proxy");
+        assertThat(Lab.shell(host, "nft list tables bridge")).isEmpty();
+    }
+
+    @Test
     void noFrameGoesStraightToTheContainer() {
         host.run(() -> Sysctl.write("bridge/bridge-nf-call-iptables", 0));
         Lab.shell(host, "nft flush ruleset");
