@@ -6,6 +6,7 @@ import dev.muster.api.PortProtocol;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,14 +42,20 @@ final class ReaddressKernelTest {
     }
 
     private void everythingWorks(String nodeAddress) {
-        assertThat(ThreeHosts.answers(client, "10.0.1.100", 8080)).containsExactly("web1 10.0.1.20", "web2 10.0.1.20");
-        assertThat(ThreeHosts.answers(client, "fd00:1::64", 8080)).hasSize(2).allMatch(line -> line.startsWith("web"));
-        assertThat(ThreeHosts.answers(web1, "10.0.1.100", 8080))
-                .containsExactly("web1 " + nodeAddress, "web2 10.0.1.11");
         for (var host : ThreeHosts.HOSTS.values()) {
-            assertThat(ThreeHosts.answers(cluster.client, host, 80))
-                    .containsExactly("web1 " + ThreeHosts.CLIENT, "web2 " + ThreeHosts.CLIENT);
+            bothAnswer(cluster.client, host, 80, ThreeHosts.CLIENT, ThreeHosts.CLIENT);
         }
+        bothAnswer(client, "10.0.1.100", 8080, "10.0.1.20", "10.0.1.20");
+        bothAnswer(client, "fd00:1::64", 8080, "fd00:1:0:0:0:0:0:14", "fd00:1:0:0:0:0:0:14");
+        bothAnswer(web1, "10.0.1.100", 8080, nodeAddress, "10.0.1.11");
+    }
+
+    /** Hosts that have missed each other's probes during the change avoid each other for a second. */
+    private static void bothAnswer(NetworkNamespace from, String address, int port, String first, String second) {
+        var both = Set.of("web1 " + first, "web2 " + second);
+        Traffic.until(
+                address + " answers " + both,
+                () -> ThreeHosts.answers(from, address, port).equals(both));
     }
 
     @ParameterizedTest
@@ -87,7 +94,7 @@ final class ReaddressKernelTest {
         var late = cluster.bystander("c", "late", 21, "front");
 
         everythingWorks("10.0.1.2");
-        assertThat(ThreeHosts.answers(late, "10.0.1.100", 8080)).containsExactly("web1 10.0.1.21", "web2 10.0.1.21");
+        bothAnswer(late, "10.0.1.100", 8080, "10.0.1.21", "10.0.1.21");
     }
 
     @Test
