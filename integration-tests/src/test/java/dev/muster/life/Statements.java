@@ -19,7 +19,7 @@ record Statements(TestCluster cluster, Model model, Census census) {
         set -e
         link=$(muster dashboard 2>/dev/null)
         site=${link%/#*} jar=/run/life.cookies
-        key=$(curl -fsSk -m 20 -c $jar -d "code=${link#*=}" "$site/login")
+        key=$(curl -fsSk -m 20 -c $jar --json '{"code":"'"${link#*=}"'"}' "$site/login")
         curl -fsSk -m 20 -b $jar -H "Muster-Key: $key" "$site/view/"
         """;
 
