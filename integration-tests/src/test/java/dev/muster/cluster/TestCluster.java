@@ -54,8 +54,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a swarm of managers and workers, and returns when every node is ready. */
-    public static TestCluster swarm(int managers, int workers) {
-        return start("", "--managers", "" + managers, "--workers", "" + workers);
+    public static TestCluster swarm(int managers, int workers, String daemonOptions) {
+        return start(daemonOptions, "--managers", "" + managers, "--workers", "" + workers);
     }
 
     private static TestCluster start(String daemons, String... options) {

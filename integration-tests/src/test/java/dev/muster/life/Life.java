@@ -19,6 +19,8 @@ import java.util.function.LongSupplier;
 
 /** Runs one life on a new cluster of three managers and a worker, and checks the promises. Not thread-safe. */
 final class Life {
+    static final String DAEMON_OPTIONS = "--socket-link /run/docker.sock";
+
     /** A lost host takes longest: an election, twice its heartbeat limit, a restart delay and a health check. */
     private static final Duration SETTLE = Duration.ofMinutes(3);
 

@@ -5,7 +5,7 @@ import dev.muster.cluster.TestCluster;
 import org.junit.jupiter.api.Test;
 
 /** A short life, with each kind of event once. {@code deploy/life.sh} runs any number, from any seed. */
-@OnCluster(managers = Model.MANAGERS, workers = 1)
+@OnCluster(managers = Model.MANAGERS, workers = 1, daemons = Life.DAEMON_OPTIONS)
 class LifeIT {
     private static final long SEED = 1;
 

@@ -11,7 +11,7 @@ public final class LifeMain {
         long seed = Long.parseLong(args[0]);
         int events = Integer.parseInt(args[1]);
         long start = System.nanoTime();
-        var cluster = TestCluster.swarm(Model.MANAGERS, 1);
+        var cluster = TestCluster.swarm(Model.MANAGERS, 1, Life.DAEMON_OPTIONS);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::remove));
         System.err.println("the cluster is in " + cluster.dir());
         try {

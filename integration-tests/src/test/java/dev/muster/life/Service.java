@@ -20,7 +20,7 @@ enum Service {
             Set.of("front"),
             "--mode global --user 0 -p mode=host,published=8088,target=8000"
                     + " -p mode=host,published=5088,target=8000,protocol=udp"
-                    + " --mount type=bind,source=${DOCKER_HOST#unix://},target=/docker.sock"),
+                    + " --mount type=bind,source=/var/run/docker.sock,target=/docker.sock"),
     /** Only a name and an image. */
     PLAIN(Set.of(), ""),
     /** In a stack, with a volume. */
