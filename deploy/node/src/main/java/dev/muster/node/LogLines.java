@@ -1,19 +1,25 @@
 package dev.muster.node;
 
 import dev.muster.api.ShownText;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /**
  * The daemon's log format: one line per event on standard error, {@code TIME LEVEL CLASS message}, followed by the
- * indented stack trace of an exception. Control characters are made visible, since messages quote foreign input.
+ * indented stack trace of a defect. A lost peer or a full disk is no defect: the line names its causes, and only the
+ * level debug adds the stack trace. Control characters are made visible, since messages quote foreign input.
  */
 final class LogLines extends Formatter {
     /**
@@ -33,13 +39,21 @@ final class LogLines extends Formatter {
     /** Logs a warning with a stack trace for each unknown host name. The caller already reports that error. */
     private static final Logger CHANNELS = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
 
+    private static final int MAX_CAUSES = 8;
+
+    private final boolean allStackTraces;
+
+    LogLines(boolean allStackTraces) {
+        this.allStackTraces = allStackTraces;
+    }
+
     static void install(System.Logger.Level level) {
         Logger root = Logger.getLogger("");
         for (Handler standard : root.getHandlers()) {
             root.removeHandler(standard);
         }
         ConsoleHandler handler = new ConsoleHandler();
-        handler.setFormatter(new LogLines());
+        handler.setFormatter(new LogLines(level == System.Logger.Level.DEBUG));
         handler.setLevel(Level.ALL);
         root.addHandler(handler);
         root.setLevel(Level.INFO);
@@ -69,8 +83,20 @@ final class LogLines extends Formatter {
                 .append(' ')
                 .append(name.substring(name.lastIndexOf('.') + 1))
                 .append(' ')
-                .append(ShownText.line(formatMessage(event)))
-                .append('\n');
+                .append(ShownText.line(formatMessage(event)));
+        List<Throwable> causes = Stream.iterate(event.getThrown(), Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+        if (!allStackTraces && causes.stream().anyMatch(LogLines::comesFromOutside)) {
+            for (Throwable cause : causes) {
+                String text = ShownText.line(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+                if (line.indexOf(text) < 0) {
+                    line.append(": ").append(text);
+                }
+            }
+            return line.append('\n').toString();
+        }
+        line.append('\n');
         if (event.getThrown() != null) {
             StringWriter stack = new StringWriter();
             event.getThrown().printStackTrace(new PrintWriter(stack, true));
@@ -78,6 +104,14 @@ final class LogLines extends Formatter {
             line.append(ShownText.lines(stack.toString()).indent(4));
         }
         return line.toString();
+    }
+
+    /** Ratis has its own copy of gRPC, so a failed call is known by the name of its class. */
+    private static boolean comesFromOutside(Throwable cause) {
+        return cause instanceof IOException
+                || cause instanceof TimeoutException
+                || cause instanceof InterruptedException
+                || cause.getClass().getSimpleName().equals("StatusRuntimeException");
     }
 
     private static String levelName(Level level) {

@@ -2,6 +2,8 @@ package dev.muster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
@@ -11,15 +13,25 @@ class LogLinesTest {
 
     @Test
     void whatOthersSaidMakesNoLineOfItsOwn() {
-        String line = new LogLines().format(new LogRecord(Level.WARNING, FORGED));
+        String line = new LogLines(false).format(new LogRecord(Level.WARNING, FORGED));
         assertThat(line).hasLineCount(1).contains("image\\n2026").endsWith("\\u001b[2J\n");
+    }
+
+    @Test
+    void aFullDiskIsOneLineUnlessTheLevelIsDebug() {
+        var event = new LogRecord(Level.SEVERE, "no snapshot was written");
+        event.setThrown(new UncheckedIOException("cannot write x: disk full", new IOException("disk full")));
+        assertThat(new LogLines(false).format(event))
+                .hasLineCount(1)
+                .endsWith(" no snapshot was written: cannot write x: disk full\n");
+        assertThat(new LogLines(true).format(event)).contains("\tat dev.muster.node.LogLinesTest");
     }
 
     @Test
     void theStackOfAFailureIsIndentedWithAllThatItsMessageHas() {
         var event = new LogRecord(Level.SEVERE, "failed");
         event.setThrown(new IllegalStateException(FORGED));
-        assertThat(new LogLines().format(event).lines().skip(1))
+        assertThat(new LogLines(false).format(event).lines().skip(1))
                 .isNotEmpty()
                 .allMatch(line -> line.startsWith("    "))
                 .noneMatch(line -> line.contains("\u001b"));
