@@ -11,6 +11,7 @@ import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
+import dev.muster.api.LocalNodeState;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.RemoveStackRequest;
@@ -199,6 +200,12 @@ class StackTest {
         daemon.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
         assertThat(run("stack deploy -d -c - s", "services: {}").err())
                 .startsWith("this node is not a swarm manager. Use \"muster swarm init\"");
+        daemon.on(
+                NodeCalls.nodeInfo(),
+                NodeInfoResponse.newBuilder()
+                        .setState(LocalNodeState.LOCAL_PENDING)
+                        .build());
+        assertThat(run("stack deploy -d -c - s", "services: {}").err()).doesNotContain("swarm init");
     }
 
     @Test

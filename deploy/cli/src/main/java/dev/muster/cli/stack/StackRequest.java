@@ -6,6 +6,7 @@ import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Kind;
+import dev.muster.api.LocalNodeState;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
@@ -122,8 +123,10 @@ record StackRequest(ApplyStackRequest request, Places places) {
         };
     }
 
+    /** A node of a cluster that cannot deploy gives its own reason: it is a worker, is locked, or is starting. */
     private static void checkManager(Invocation invocation) {
-        if (!NodeNames.self(invocation).getControlAvailable()) {
+        var self = NodeNames.self(invocation);
+        if (!self.getControlAvailable() && self.getState() == LocalNodeState.LOCAL_INACTIVE) {
             throw new CommandFailure(
                     "this node is not a swarm manager. Use \"muster swarm init\" or \"muster swarm join\" to"
                             + " connect this node to swarm and try again");

@@ -17,6 +17,7 @@ import dev.muster.pki.UnlockKey;
 import dev.muster.rpc.RpcCode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A host's cluster membership, from the start of the daemon: either none yet, or a resumed one. Changes run one at a
- * time, inside {@link #change}; reads never wait for them. Closing stops the daemon's work and leaves the containers
+ * time, inside {@link #change}; reads wait only for the start of the daemon. Closing stops the daemon's work and leaves the containers
  * running.
  */
 public final class ClusterPart implements AutoCloseable {
@@ -36,13 +37,17 @@ public final class ClusterPart implements AutoCloseable {
      */
     private static final Duration UNLOCKED_BOUND = Duration.ofSeconds(3);
 
+    /** How long a call waits for a daemon that has just started to resume its membership. */
+    private static final Duration RESUME_BOUND = Duration.ofSeconds(10);
+
+    private final CountDownLatch resumed = new CountDownLatch(1);
     private final Host host;
     private final MemberFiles files;
     private final MemberFactory members;
     private final EventFeed events;
     private final ReentrantLock changing = new ReentrantLock();
     private volatile @Nullable Member member;
-    private volatile LocalNodeState state = LocalNodeState.LOCAL_INACTIVE;
+    private volatile LocalNodeState state;
     private volatile String error = "";
 
     /**
@@ -54,6 +59,7 @@ public final class ClusterPart implements AutoCloseable {
     public ClusterPart(Host host) {
         this.host = host;
         this.files = MemberFiles.in(host.options().dataDir);
+        this.state = files.exist() ? LocalNodeState.LOCAL_PENDING : LocalNodeState.LOCAL_INACTIVE;
         this.members = new MemberFactory(host, files);
         this.events = new EventFeed(
                 () -> member().flatMap(Member::manager).map(ManagerNode::states),
@@ -109,6 +115,7 @@ public final class ClusterPart implements AutoCloseable {
         } catch (RuntimeException e) {
             failed(e);
         } finally {
+            resumed.countDown();
             changing.unlock();
         }
     }
@@ -249,6 +256,7 @@ public final class ClusterPart implements AutoCloseable {
      * @throws ControlFailure in swarm's words while this node is not a manager
      */
     public Control control() {
+        awaitResumed();
         Member current = member;
         if (current == null) {
             throw new ControlFailure(
@@ -256,12 +264,21 @@ public final class ClusterPart implements AutoCloseable {
                     switch (state) {
                         case LOCAL_PENDING -> SwarmMessages.PREPARING;
                         case LOCAL_LOCKED -> SwarmMessages.LOCKED;
+                        case LOCAL_ERROR -> SwarmMessages.PREPARING + " Reason: " + error;
                         default -> SwarmMessages.NO_SWARM;
                     });
         }
         return current.manager()
                 .map(ManagerNode::control)
                 .orElseThrow(() -> new ControlFailure(RpcCode.UNAVAILABLE, noControl(current)));
+    }
+
+    private void awaitResumed() {
+        try {
+            var _ = resumed.await(RESUME_BOUND.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static String noControl(Member member) {
