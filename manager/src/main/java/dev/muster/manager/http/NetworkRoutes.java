@@ -64,7 +64,8 @@ final class NetworkRoutes {
 
     private Json inFull(Network network, DockerRequest request) {
         var scope = request.query("scope");
-        if (!scope.isEmpty() && !scope.equals(PredefinedNetwork.is(network) ? "local" : "swarm")) {
+        // Clients look for the networks of a service in the scope "swarm", so the predefined ones are in both.
+        if (!scope.isEmpty() && !scope.equals("swarm") && !(scope.equals("local") && PredefinedNetwork.is(network))) {
             throw notFound(request);
         }
         return here.json(network).put("Containers", here.containers().apply(network.getId()));

@@ -332,6 +332,7 @@ class ClusterRoutesTest {
         assertThat(ask("GET", "/networks/mesh?scope=swarm", "")).contains("\"Containers\":{\"in\":\"" + id);
         assertThat(ask("GET", "/networks/mesh?scope=local", "")).isEqualTo("404 network mesh not found");
         assertThat(ask("GET", "/networks/bridge?scope=local", "")).startsWith("200 ");
+        assertThat(ask("GET", "/networks/host?scope=swarm", "")).startsWith("200 ");
         assertThat(ask("POST", "/networks/create", "{\"Name\":\"x\",\"Driver\":\"bridge\"}"))
                 .startsWith("501 network driver");
     }
