@@ -7,6 +7,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateStatus;
 import dev.muster.stack.grammar.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,9 +81,16 @@ final class Course {
         if (trouble.isEmpty() && now.isUpdating() && !awaited.isEmpty()) {
             trouble = now.service().getUpdateStatus().getMessage();
         }
-        if (unchanged && last.converged() && !now.isUpdating() && !failed() && hasRunLong(now, clock)) {
+        if (unchanged && last.converged() && isSettled(now) && hasRunLong(now, clock)) {
             last = new View(last.lines(), true, Optional.of(new View.End.Done("unchanged")));
         }
+    }
+
+    /** A paused update does not matter if all replicas are up to date. A global service may have more nodes to go. */
+    private boolean isSettled(Snapshot now) {
+        return now.service().getUpdateStatus().getState() == UpdateStatus.State.PAUSED
+                ? !now.service().getSpec().hasGlobal()
+                : !now.isUpdating() && !failed();
     }
 
     private static boolean hasRunLong(Snapshot now, Instant clock) {

@@ -110,6 +110,13 @@ class StackProgressTest {
     }
 
     @Test
+    void anEarlierPauseIsNoFailureIfAllReplicasAreUpToDate() {
+        Course old = new Course("s_old", true);
+        look(old, snapshot("update_status { state: PAUSED }", RUNNING), 0);
+        assertThat(old.done()).isTrue();
+    }
+
+    @Test
     void whenTheTimeIsOverItNamesWhatDoesNotRun() {
         look(web, snapshot("", RUNNING), 0);
         look(web, snapshot("", RUNNING), 2_000_000_000L);
