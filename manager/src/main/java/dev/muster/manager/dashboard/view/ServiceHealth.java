@@ -9,6 +9,7 @@ import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.Counts;
 import dev.muster.manager.dashboard.view.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,6 +134,7 @@ public record ServiceHealth(
                 .map(slot -> new Trouble(slot.since(), slot.failure(now)))
                 .or(() -> waiting(of(slots, Kind.WAITING).toList()))
                 .or(() -> paused(state, service))
+                .or(() -> stalled(state, service, slots))
                 .or(() -> warning(slots))
                 .or(() -> nodeProblem(state, slots));
     }
@@ -153,6 +155,18 @@ public record ServiceHealth(
                         Timestamps.instant(service.getMeta().getUpdatedAt()),
                         UpdateView.message(state, status.getMessage())))
                 : Optional.empty();
+    }
+
+    /** A task runs on because the task that is to replace it has no node. */
+    private static Optional<Trouble> stalled(ClusterState state, Service service, List<SlotHealth> slots) {
+        return slots.stream()
+                .filter(slot -> !slot.task().getSuccessor().isEmpty())
+                .flatMap(slot -> SlotTasks.around(state, service, slot.task()).living().stream())
+                .filter(SlotTasks::isPlaceless)
+                .findFirst()
+                .map(next -> new Trouble(
+                        Timestamps.instant(next.getMeta().getCreatedAt()),
+                        "a new task waits: " + Words.obstacle(next.getStatus().getErr())));
     }
 
     /** A warning from a running task, for example that its log server is unreachable. */

@@ -58,6 +58,16 @@ class HeadlineTest {
                 .isEqualTo(sentence);
     }
 
+    @Test
+    void anUpdateThatFindsNoNodeIsAProblemAlthoughTheOldTaskRuns() {
+        cluster.create(Specs.service("web"));
+        cluster.run(MINUTE);
+        cluster.update("web", spec -> Specs.constrained(spec, "node.labels.no == where"));
+        cluster.run(MINUTE);
+        assertThat(overview().say().mark()).isEqualTo(Mark.WARN);
+        assertThat(web().health().reason()).startsWith("A new task waits: ").contains("node.labels.no");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"TASK_COMPLETE", "TASK_FAILED"})
     void aTaskThatEndsOverAndOverIsALastingProblemUntilOneLasts(TaskState end) {
