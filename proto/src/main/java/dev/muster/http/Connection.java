@@ -26,12 +26,13 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One client connection. Its requests are served one after another, each on its own virtual thread. The fields belong
- * to the event loop; handler threads reach them only through {@code channel.eventLoop().execute}. Reads happen on
+ * to the event loop; handler threads reach them only through {@link #onEventLoop}. Reads happen on
  * demand: for the next request, for a body that its handler is reading, and to notice a client that leaves during a
  * streamed response.
  */
@@ -100,7 +101,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void begin(HttpRequest request) {
         timer.ifPresent(RequestTimer::stop);
-        InboundBytes incoming = new InboundBytes(() -> channel.eventLoop().execute(this::readMore));
+        InboundBytes incoming = new InboundBytes(() -> onEventLoop(this::readMore));
         NettyExchange exchange = new NettyExchange(this, request, incoming);
         body = incoming;
         current = exchange;
@@ -111,8 +112,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
         boolean keep = staysOpenAfter(request);
         handlers.execute(() -> {
             boolean reusable = protocol.serve(exchange) && keep;
-            channel.eventLoop().execute(() -> finished(exchange, reusable));
+            onEventLoop(() -> finished(exchange, reusable));
         });
+    }
+
+    /** A handler may outlast the server. Its connection is closed then, and there is nothing left to do. */
+    private void onEventLoop(Runnable step) {
+        try {
+            channel.eventLoop().execute(step);
+        } catch (RejectedExecutionException e) {
+            if (!channel.eventLoop().isShuttingDown()) {
+                throw e;
+            }
+        }
     }
 
     private void feed(HttpContent content) {
@@ -186,12 +198,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /** Handler thread: keeps reading, to notice a client that leaves during a long response. */
     void watchForClientGone() {
-        channel.eventLoop().execute(this::readMore);
+        onEventLoop(this::readMore);
     }
 
     /** Handler thread: stops speaking HTTP on this connection. */
     Duplex takeOver(String head, InboundBytes request) throws IOException {
-        InboundBytes input = new InboundBytes(() -> channel.eventLoop().execute(this::readMore));
+        InboundBytes input = new InboundBytes(() -> onEventLoop(this::readMore));
         var switched = channel.eventLoop().submit(() -> {
             taken = true;
             body = input;
