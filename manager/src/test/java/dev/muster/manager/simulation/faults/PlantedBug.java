@@ -8,12 +8,14 @@ import dev.muster.api.Resources;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
@@ -287,7 +289,7 @@ enum PlantedBug implements Plant {
         }
     }
 
-    /** Lets every task start that waits. */
+    /** Lets every task start that waits. An old task that still runs is told to stop at the same time. */
     private static final class StartingAtOnce implements ControlLoop {
         @Override
         public String name() {
@@ -298,9 +300,14 @@ enum PlantedBug implements Plant {
         public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
             var decision = Decision.NOTHING;
             for (var task : state.tasksDesired(TaskState.TASK_READY)) {
-                decision = decision.with(new ChangeSetBuilder(now, name())
-                        .update(NewTasks.desire(task, TaskState.TASK_RUNNING))
-                        .build());
+                if (TaskStates.ended(task)) {
+                    continue;
+                }
+                var changes = new ChangeSetBuilder(now, name()).update(NewTasks.desire(task, TaskState.TASK_RUNNING));
+                state.task(task.getReplaces())
+                        .filter(StopFirst::waits)
+                        .ifPresent(old -> changes.update(NewTasks.desire(old, TaskState.TASK_SHUTDOWN)));
+                decision = decision.with(changes.build());
             }
             return decision;
         }
