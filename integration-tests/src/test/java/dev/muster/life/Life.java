@@ -145,7 +145,7 @@ final class Life {
         tasks.check();
         statements.checkTasks(reported, tasks);
         new NetworkPromises(cluster, model, census).check(outside);
-        statements.checkLists();
+        statements.checkLists(reported);
         statements.checkHeadline();
         assertThat(census()).as("the containers after the checks").isEqualTo(census);
         return census;

@@ -44,10 +44,11 @@ record Statements(TestCluster cluster, Model model, Census census) {
         }
     }
 
-    void checkLists() {
+    void checkLists(Reported reported) {
         List<String> services = new ArrayList<>();
         SERVICES.forEach(
-                service -> services.add(service + " " + census.of(service).size() + "/" + model.desired(service)));
+                service -> services.add(service + " " + census.of(service).size() + "/" + model.desired(service)
+                        + (reported.updateState(service).equals("paused") ? " (update paused)" : "")));
         assertThat(cluster.type(model.manager(), "muster service ls --format '{{.Name}} {{.Replicas}}'")
                         .lines())
                 .as("service ls")
