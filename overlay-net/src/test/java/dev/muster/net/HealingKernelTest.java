@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,11 +94,13 @@ final class HealingKernelTest {
                     .isEqualTo("web1 10.88.0.9");
         }
         assertThat(Traffic.ask(web1, "10.0.1.12", 8080)).as(after).isEqualTo("web2 10.0.1.11");
-        assertThat(ThreeHosts.answers(inner, "10.0.1.100", 8080)).as(after).hasSize(2);
         assertThat(Traffic.ask(web1, Lab.GATEWAY, 9000)).as(after).isEqualTo("outside 10.88.0.1");
+        // Hosts that have missed probes meanwhile avoid each other until their next probe.
+        Traffic.until(after, () -> ThreeHosts.answers(inner, "10.0.1.100", 8080).size() == 2);
         for (var entry : ThreeHosts.HOSTS.values()) {
-            var answers = new TreeSet<String>(ThreeHosts.answers(cluster.client, entry, 80));
-            assertThat(answers).as(after + ", through " + entry).hasSize(2);
+            Traffic.until(
+                    after + ", through " + entry,
+                    () -> ThreeHosts.answers(cluster.client, entry, 80).size() == 2);
         }
     }
 
