@@ -5,7 +5,6 @@ line with a list of questions, and gets one line with the list of answers.
 """
 
 import json
-import os
 import secrets
 import signal
 import socket
@@ -25,7 +24,7 @@ def background(work: Callable[[], None]) -> None:
     threading.Thread(target=work, daemon=True).start()
 
 
-def listen(kind: socket.SocketKind) -> socket.socket:
+def listen(kind: int) -> socket.socket:
     server = socket.socket(socket.AF_INET6, kind)
     server.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
     server.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -141,8 +140,8 @@ def mark_volume() -> None:
 
 
 def main() -> None:
-    signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
-    signal.signal(signal.SIGUSR1, lambda *_: os._exit(1))
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+    signal.signal(signal.SIGUSR1, lambda *_: sys.exit(1))
     mark_volume()
     background(serve_tcp)
     background(serve_udp)
