@@ -82,13 +82,10 @@ final class ChangeSetCheck {
                 .build();
         write(StoredObjects.key(entry), null, entry);
         int limit = entry.getCategory() == AuditEntry.Category.ACTION ? AUDIT_ENTRIES : OTHER_AUDIT_ENTRIES;
-        if (draft.audit().size() > limit) {
-            var alike = draft.audit().values().stream()
-                    .filter(one -> one.getCategory() == entry.getCategory())
-                    .toList();
-            alike.subList(0, Math.max(0, alike.size() - limit))
-                    .forEach(oldest -> write(StoredObjects.key(oldest), oldest, null));
-        }
+        var alike = draft.indexes.auditByCategory().at(entry.getCategoryValue());
+        alike.values().stream()
+                .limit(Math.max(0, alike.size() - limit))
+                .forEach(oldest -> write(StoredObjects.key(oldest), oldest, null));
     }
 
     /** The state with the change set in it; only if there are no reasons against it. */

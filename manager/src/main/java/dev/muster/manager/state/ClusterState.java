@@ -41,7 +41,7 @@ public final class ClusterState {
     private final long version;
     private final long heapBytes;
     private final PersistentMap<Kind, PersistentMap<String, Message>> tables;
-    private final StateIndexes indexes;
+    final StateIndexes indexes;
 
     private ClusterState(
             long version,

@@ -1,6 +1,7 @@
 package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
+import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.ServiceRevision;
@@ -14,14 +15,16 @@ record StateIndexes(
         ReferenceIndex references,
         AddressIndex addresses,
         NodeRanking ranking,
-        Selections selections) {
+        Selections selections,
+        Index<Integer, AuditEntry> auditByCategory) {
     static final StateIndexes EMPTY = new StateIndexes(
             NodeIndex.EMPTY,
             TaskIndex.EMPTY,
             ReferenceIndex.EMPTY,
             AddressIndex.EMPTY,
             NodeRanking.EMPTY,
-            Selections.EMPTY);
+            Selections.EMPTY,
+            Index.rankedBy(Integer::longValue));
 
     /** The indexes after an object was created ({@code before} null), changed, or deleted ({@code after} null). */
     StateIndexes with(
@@ -48,7 +51,14 @@ record StateIndexes(
                 references.with(key, before, after),
                 addresses.with(before, after),
                 newRanking,
-                selections.with(key, after));
+                selections.with(key, after),
+                key.kind() == Kind.KIND_AUDIT
+                        ? auditByCategory.with(key.id(), category(before), category(after), (AuditEntry) after)
+                        : auditByCategory);
+    }
+
+    private static @Nullable Integer category(@Nullable Message object) {
+        return object instanceof AuditEntry entry ? Integer.valueOf(entry.getCategoryValue()) : null;
     }
 
     private NodeRanking moved(NodeRanking old, String nodeId, TaskIndex next) {
