@@ -1,13 +1,13 @@
 package dev.muster.node;
 
 import dev.muster.api.ShownText;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
@@ -87,7 +87,7 @@ final class LogLines extends Formatter {
         List<Throwable> causes = Stream.iterate(event.getThrown(), Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .toList();
-        if (!allStackTraces && causes.stream().anyMatch(LogLines::comesFromOutside)) {
+        if (!allStackTraces && causes.stream().anyMatch(cause -> isExpected(name, cause))) {
             for (Throwable cause : causes) {
                 String text = ShownText.line(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
                 if (line.indexOf(text) < 0) {
@@ -106,12 +106,17 @@ final class LogLines extends Formatter {
         return line.toString();
     }
 
-    /** Ratis has its own copy of gRPC, so a failed call is known by the name of its class. */
-    private static boolean comesFromOutside(Throwable cause) {
-        return cause instanceof IOException
-                || cause instanceof TimeoutException
-                || cause instanceof InterruptedException
-                || cause.getClass().getSimpleName().equals("StatusRuntimeException");
+    /** Whether it tells of a peer, a disk or a shutdown, and not of a defect. */
+    private static boolean isExpected(String logger, Throwable cause) {
+        return switch (cause) {
+            case ExecutionException _, Error _ -> false;
+            // Libraries report in this way that a call has met something that is being closed.
+            case IllegalStateException _, RejectedExecutionException _ ->
+                !logger.isEmpty() && !logger.startsWith("dev.muster");
+            // Ratis has its own copy of gRPC, so a failed call is known by the name of its class.
+            case RuntimeException _ -> cause.getClass().getSimpleName().equals("StatusRuntimeException");
+            default -> true;
+        };
     }
 
     private static String levelName(Level level) {

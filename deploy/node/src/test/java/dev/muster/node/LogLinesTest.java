@@ -2,8 +2,11 @@ package dev.muster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.concurrent.ExecutionException;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,24 @@ class LogLinesTest {
                 .hasLineCount(1)
                 .endsWith(" no snapshot was written: cannot write x: disk full\n");
         assertThat(new LogLines(true).format(event)).contains("\tat dev.muster.node.LogLinesTest");
+    }
+
+    @Test
+    void aDefectKeepsItsStackTraceWhoeverLogsIt() {
+        assertThat(lines("io.grpc.netty", new Http2Exception(Http2Error.STREAM_CLOSED, "closed")))
+                .isOne();
+        assertThat(lines("org.apache.ratis", new IllegalStateException("closed")))
+                .isOne();
+        assertThat(lines("org.apache.ratis", new ExecutionException(new NullPointerException())))
+                .isGreaterThan(1);
+        assertThat(lines("dev.muster.net", new IllegalStateException("broken"))).isGreaterThan(1);
+    }
+
+    private static long lines(String logger, Throwable thrown) {
+        var event = new LogRecord(Level.WARNING, "failed");
+        event.setLoggerName(logger);
+        event.setThrown(thrown);
+        return new LogLines(false).format(event).lines().count();
     }
 
     @Test
