@@ -13,6 +13,8 @@ import java.time.Duration;
  * immediately when the cluster's own settings change. One virtual thread.
  */
 final class ManagerPulse implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ManagerPulse.class.getName());
+
     /** The interval between checks whether this node has become a manager or is no longer one. */
     private static final Duration PULSE = Duration.ofSeconds(2);
 
@@ -67,8 +69,20 @@ final class ManagerPulse implements AutoCloseable {
 
     private void follow(ClusterStates states) throws InterruptedException {
         try (var updates = states.subscribe()) {
+            boolean failing = false;
             while (source().equals(states)) {
-                life.attend(states);
+                try {
+                    life.attend(states);
+                    failing = false;
+                } catch (RuntimeException e) {
+                    if (!failing) {
+                        LOG.log(
+                                System.Logger.Level.ERROR,
+                                thread.getName() + " is not up to date; it is tried again",
+                                e);
+                    }
+                    failing = true;
+                }
                 awaitChange(updates);
             }
         } finally {

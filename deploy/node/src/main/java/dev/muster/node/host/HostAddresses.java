@@ -24,7 +24,7 @@ public record HostAddresses(SortedMap<String, List<String>> byInterface) {
         SortedMap<String, List<String>> found = new TreeMap<>();
         try {
             for (NetworkInterface link : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                if (!link.isUp() || link.isLoopback() || link.getName().startsWith(ownPrefix)) {
+                if (link.getName().startsWith(ownPrefix) || !leadsOutside(link)) {
                     continue;
                 }
                 List<String> addresses = Collections.list(link.getInetAddresses()).stream()
@@ -39,6 +39,15 @@ public record HostAddresses(SortedMap<String, List<String>> byInterface) {
             throw new IllegalStateException("cannot list this host's network interfaces: " + e.getMessage(), e);
         }
         return new HostAddresses(Collections.unmodifiableSortedMap(found));
+    }
+
+    /** False also for a link that was deleted after it was listed, as those of containers are. */
+    private static boolean leadsOutside(NetworkInterface link) {
+        try {
+            return link.isUp() && !link.isLoopback();
+        } catch (SocketException gone) {
+            return false;
+        }
     }
 
     /**
