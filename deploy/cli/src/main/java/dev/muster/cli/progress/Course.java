@@ -172,6 +172,11 @@ final class Course {
                 .filter(blockers::containsKey)
                 .forEach(course -> failed.add(course.name + ": waits for "
                         + Objects.requireNonNull(blockers.get(course)).name + ", which has failed"));
+        blockers.values().stream()
+                .map(blocker -> blocker.name)
+                .distinct()
+                .sorted()
+                .forEach(name -> failed.add("To run it again as it is: muster service update --force " + name));
         View.End end = failed.isEmpty()
                 ? new View.End.Done("")
                 : new View.End.Failed(String.join("\n", failed), Optional.empty());

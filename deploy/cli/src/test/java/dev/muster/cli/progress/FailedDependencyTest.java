@@ -66,7 +66,8 @@ class FailedDependencyTest {
         assertThat(view.end()).contains(new View.End.Failed("""
             migrate: task migrate.1 has failed, and is not tried again: exit 1
             See `muster service ps --no-trunc migrate`.
-            app: waits for migrate, which has failed\
+            app: waits for migrate, which has failed
+            To run it again as it is: muster service update --force migrate\
             """, Optional.empty()));
     }
 
