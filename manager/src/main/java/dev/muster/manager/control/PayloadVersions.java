@@ -179,7 +179,7 @@ final class PayloadVersions {
                 var service = state.serviceNamed(name).orElseThrow();
                 var resolved = references.resolve(spec);
                 admission.require(resolved, Optional.of(service));
-                Services.put(state, changes, Services.changed(service, resolved, now));
+                Services.put(state, changes, Services.changed(state, service, resolved, now));
                 updated.put(service.getId(), name);
             });
         }

@@ -175,7 +175,7 @@ public final class Services {
             checkUpdate(service, request);
             var resolved = check(state, pinned.spec(), service.getId());
             Dependents.update(state, changes, service, resolved, clock.instant());
-            return put(state, changes, changed(service, resolved, clock.instant()));
+            return put(state, changes, changed(state, service, resolved, clock.instant()));
         });
         var response = UpdateServiceResponse.newBuilder().setService(stored(written));
         pinned.warning().ifPresent(response::addWarnings);
@@ -186,19 +186,8 @@ public final class Services {
         return response.build();
     }
 
-    /** Resending an unchanged spec ends a paused update, but creates nothing to roll back. */
-    static SpecChange changed(Service service, ServiceSpec spec, Instant now) {
-        var change = SpecChange.updated(service, spec, now);
-        if (!spec.equals(service.getSpec())) {
-            return change;
-        }
-        var kept = change.service().toBuilder().setPreviousRevision(service.getPreviousRevision());
-        if (service.hasPreviousSpec()) {
-            kept.setPreviousSpec(service.getPreviousSpec());
-        } else {
-            kept.clearPreviousSpec();
-        }
-        return new SpecChange(kept.build(), change.revision());
+    static SpecChange changed(ClusterState state, Service service, ServiceSpec spec, Instant now) {
+        return SpecChange.requested(service, () -> state.tasksByService(service.getId()), spec, now);
     }
 
     /** The update starts no more slots. Slots in progress are finished. */

@@ -277,7 +277,7 @@ final class StackPlan {
             actions.add(told.of(StackAction.Action.UNCHANGED, stored));
             return;
         }
-        var changed = Services.put(state, changes, Services.changed(stored, wanted, now));
+        var changed = Services.put(state, changes, Services.changed(state, stored, wanted, now));
         actions.add(told.of(StackAction.Action.UPDATE, changed));
     }
 

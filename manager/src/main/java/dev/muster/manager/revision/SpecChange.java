@@ -5,10 +5,15 @@ import dev.muster.api.JobStatus;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A service after a change of its spec, and the revision to create with it, in the same change set. A spec that makes
@@ -55,6 +60,45 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
                 Math.max(stored.getLatestRevision(), Math.max(stored.getRevision(), stored.getPreviousRevision())) + 1;
         next.setRevision(number).setLatestRevision(number);
         return new SpecChange(next.build(), Optional.of(revision(next.build())));
+    }
+
+    /**
+     * An update that keeps a rollback useful. The previous spec stays if the same spec is sent again, which only ends a
+     * pause, and if the current revision has failed before any of its tasks ran.
+     *
+     * @param tasks those of the service
+     */
+    public static SpecChange requested(
+            Service stored, Supplier<Collection<Task>> tasks, ServiceSpec spec, Instant now) {
+        var change = updated(stored, spec, now);
+        boolean skipped =
+                stored.hasPreviousSpec() && !spec.equals(stored.getPreviousSpec()) && hasFailed(stored, tasks);
+        if (!skipped && !spec.equals(stored.getSpec())) {
+            return change;
+        }
+        var kept = change.service().toBuilder().setPreviousRevision(stored.getPreviousRevision());
+        if (stored.hasPreviousSpec()) {
+            kept.setPreviousSpec(stored.getPreviousSpec());
+        } else {
+            kept.clearPreviousSpec();
+        }
+        return new SpecChange(kept.build(), change.revision());
+    }
+
+    /** Whether an update is open, no task of its revision runs, and one has an error: it has ended, or finds no node. */
+    private static boolean hasFailed(Service service, Supplier<Collection<Task>> tasks) {
+        var state = service.getUpdateStatus().getState();
+        if (state != UpdateStatus.State.PAUSED && state != UpdateStatus.State.UPDATING) {
+            return false;
+        }
+        var current = tasks.get().stream()
+                .filter(task -> task.getRevision() == service.getRevision())
+                .toList();
+        return current.stream().noneMatch(TaskStates::up)
+                && current.stream()
+                        .map(Task::getStatus)
+                        .anyMatch(status -> status.getState() == TaskState.TASK_FAILED
+                                || !status.getErr().isEmpty());
     }
 
     /**

@@ -176,8 +176,11 @@ public final class Simulation {
 
     public void update(String name, UnaryOperator<ServiceSpec.Builder> spec) {
         var service = service(name);
-        apply(SpecChange.updated(
-                service, spec.apply(service.getSpec().toBuilder()).build(), now));
+        apply(SpecChange.requested(
+                service,
+                () -> tasks(name),
+                spec.apply(service.getSpec().toBuilder()).build(),
+                now));
     }
 
     /** Updates several services in one change, as a stack is deployed. */
