@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Network;
+import dev.muster.api.NodeState;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
+import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -17,6 +19,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +143,42 @@ class PreparedUpdateScenarioTest {
             assertThat(web.status()).isEqualTo(status);
             cluster.availability(node, Availability.AVAILABILITY_ACTIVE);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STOP_FIRST,true", "STOP_FIRST,false", "START_FIRST,true", "START_FIRST,false"})
+    void anOldTaskThatIsLostDuringAPreparationComesBackWhenThatFails(UpdateConfig.Order order, boolean crashes) {
+        web.create(1, oneByOne().setOrder(order));
+        change(spec -> Specs.image(spec, "stuck"));
+        var old = web.running().getFirst();
+        if (crashes) {
+            cluster.crash(old);
+        } else {
+            cluster.nodeState(old.getNodeId(), NodeState.NODE_DOWN);
+        }
+        cluster.run(A_WHILE);
+        cluster.agents().image("stuck", new ToyAgents.Behaviour.IsRejected());
+        cluster.run(A_WHILE);
+        assertThat(web.images()).containsExactly("v1");
+        assertThat(ids()).doesNotContain(old.getId());
+        assertThat(web.status()).isEqualTo(UpdateStatus.State.PAUSED);
+
+        change(spec -> Specs.image(spec, "v2"));
+        assertThat(web.images()).containsExactly("v2");
+    }
+
+    @Test
+    void aFailedPreparationDoesNotBringBackATaskThatMustNotBeRestarted() {
+        var spec = Specs.replicated("web", 1).setUpdate(oneByOne());
+        spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        cluster.create(spec);
+        cluster.run(A_WHILE);
+        change(next -> Specs.image(next, "stuck"));
+        cluster.crash(web.running().getFirst());
+        cluster.run(A_WHILE);
+        cluster.agents().image("stuck", new ToyAgents.Behaviour.IsRejected());
+        cluster.run(A_WHILE);
+        assertThat(web.running()).isEmpty();
     }
 
     @Test

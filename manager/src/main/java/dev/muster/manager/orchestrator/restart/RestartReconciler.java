@@ -137,20 +137,22 @@ public final class RestartReconciler implements ControlLoop {
             Replacements replacements,
             List<ChangeSet> changeSets,
             List<Reason> reasons) {
-        var mode = Mode.of(service);
         var policy = RestartRule.policy(service);
-        boolean displaced = !SlotTasks.endedByItself(task) && NodeStanding.evicts(state.node(task.getNodeId()));
+        var lost = replacements
+                .lostBefore(service, task)
+                .filter(old -> mayRestart(service, old, !SlotTasks.endedByItself(old)));
+        var earlier = lost.orElse(task);
+        boolean displaced = !SlotTasks.endedByItself(earlier)
+                && (lost.isPresent() || NodeStanding.evicts(state.node(task.getNodeId())));
         var changes = new ChangeSetBuilder(now, "restart").update(NewTasks.desire(task, TaskState.TASK_SHUTDOWN));
         var stuck = replacements.stuckBeside(service, task);
         if (isCoveredByAnother(state, service, task, stuck)) {
             reasons.add(reason(service, task, "is not restarted: its slot has another task of the same version"));
-        } else if (displaced
-                ? policy.getCondition() != RestartPolicy.Condition.NONE
-                : RestartRule.again(policy, mode, task)) {
+        } else if (mayRestart(service, earlier, displaced)) {
             var delay = displaced ? Duration.ZERO : RestartRule.delay(policy);
-            var replacement = replacements.after(service, task, now.plus(delay));
-            if (!displaced && task.getRevision() == replacement.getRevision()) {
-                replacement.setRestarts(RestartRule.next(policy, task, now));
+            var replacement = replacements.after(service, earlier, now.plus(delay));
+            if (!displaced && earlier.getRevision() == replacement.getRevision()) {
+                replacement.setRestarts(RestartRule.next(policy, earlier, now));
             }
             changes.create(replacement.build());
             replacements
@@ -158,7 +160,7 @@ public final class RestartReconciler implements ControlLoop {
                     .forEach(other -> changes.update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
             reasons.add(reason(
                     service,
-                    task,
+                    earlier,
                     displaced
                             ? "is moved: its node is not available"
                             : "is restarted after " + delay.toSeconds() + " s"));
@@ -166,6 +168,13 @@ public final class RestartReconciler implements ControlLoop {
             reasons.add(reason(service, task, "is not restarted: its restart policy does not allow it"));
         }
         changeSets.add(changes.build());
+    }
+
+    private static boolean mayRestart(Service service, Task task, boolean displaced) {
+        var policy = RestartRule.policy(service);
+        return displaced
+                ? policy.getCondition() != RestartPolicy.Condition.NONE
+                : RestartRule.again(policy, Mode.of(service), task);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.muster.api.Network;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.dependency.Dependencies;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -84,6 +86,20 @@ public final class Replacements {
                         || TaskStates.ended(other)
                         || other.getRestarts().getTotal() > 0)
                 .toList();
+    }
+
+    /**
+     * The old task that was not restarted because this one was to take its place, if this one could not be prepared and
+     * leaves the slot empty.
+     */
+    public Optional<Task> lostBefore(Service service, Task task) {
+        if (task.getStatus().getState() != TaskState.TASK_REJECTED || task.getResumes()) {
+            return Optional.empty();
+        }
+        var slot = SlotTasks.around(state, service, task);
+        return slot.lastStarted()
+                .filter(old -> slot.living().size() == 1 && !old.getSuccessor().isEmpty())
+                .filter(old -> keepsRevision(service, old));
     }
 
     private boolean keepsRevision(Service service, Task task) {
