@@ -1,6 +1,8 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.NodeProblem;
+import dev.muster.api.RestartHistory;
+import java.lang.System.Logger.Level;
 import java.util.Optional;
 
 /**
@@ -9,6 +11,9 @@ import java.util.Optional;
  */
 public final class Setback {
     private static final System.Logger LOG = System.getLogger(Setback.class.getName());
+
+    /** A slot may be restarted without end, so only its first tasks that do not start cause a warning. */
+    private static final int MAX_WARNINGS_IN_A_ROW = 3;
 
     private final NodeProblem subject;
     private String logged = "";
@@ -23,17 +28,21 @@ public final class Setback {
         return new Setback(NodeProblem.newBuilder().setTaskId(id).setMessage("task " + id));
     }
 
-    /** Logs a failure that users learn of in another way. */
-    void log(String why) {
+    /** Logs why a task does not start. Users learn of that from its status. */
+    void logStart(String why, RestartHistory restarts) {
+        log(restarts.getInARow() < MAX_WARNINGS_IN_A_ROW ? Level.WARNING : Level.DEBUG, why);
+    }
+
+    private void log(Level level, String why) {
         if (!why.equals(logged)) {
             logged = why;
-            LOG.log(System.Logger.Level.WARNING, subject.getMessage() + ": " + why);
+            LOG.log(level, subject.getMessage() + ": " + why);
         }
     }
 
     /** Logs a failure, and keeps it as a problem of this node until {@link #clear}. */
     public void report(String why) {
-        log(why);
+        log(Level.WARNING, why);
         problem = Optional.of(subject.toBuilder()
                 .setMessage(subject.getMessage() + ": " + why)
                 .build());

@@ -364,7 +364,7 @@ final class TaskController {
             ledger.pause(RETRY_PAUSE);
             return;
         }
-        setback.log(complaint);
+        setback.logStart(complaint, ledger.assigned().task().getRestarts());
         var before = ledger.status();
         if (!(failure.temporary() && patient)) {
             failingSinceNanos = Optional.empty();

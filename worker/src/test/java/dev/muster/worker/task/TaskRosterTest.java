@@ -29,7 +29,9 @@ import dev.muster.worker.runtime.RuntimeFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -177,6 +179,29 @@ class TaskRosterTest {
         assertThat(reports.last(id(2)).getContainer().getExitCode()).isEqualTo(1);
         assertThat(reports.last(id(3)).getErr()).isEqualTo("task: non-zero exit (137): out of memory");
         assertThat(reports.last(id(3)).getContainer().getOomKilled()).isTrue();
+    }
+
+    @Test
+    void warnsOnlyOfTheFirstTasksOfASlotThatFailsAgainAndAgain() {
+        var warned = new AtomicInteger();
+        var log = Logger.getLogger(Setback.class.getName());
+        log.setFilter(_ -> warned.incrementAndGet() < 0);
+        try {
+            for (int number = 1; number <= 6; number++) {
+                var missing = task(
+                        number,
+                        TASK_RUNNING,
+                        container().setImage("nothing/here:1").build());
+                var again = missing.task().toBuilder();
+                again.getRestartsBuilder().setInARow(number - 1);
+                roster.assign(new AssignedTask(
+                        again.build(), missing.revision(), Map.of(), Map.of(), Map.of(), missing.defaultLogDriver()));
+                awaitState(number, TASK_REJECTED);
+            }
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(warned).hasValue(3);
     }
 
     @Test
