@@ -35,7 +35,7 @@ class FaultsIT {
             }
         }
         assertThat(missing)
-                .as("left out by each of %d rounds; the last", MOST_ROUNDS)
+                .as("time limit: left out by each of %d rounds; the last", MOST_ROUNDS)
                 .isEmpty();
     }
 
