@@ -98,7 +98,7 @@ class AgentExecTest {
                 .setSize(TerminalSize.newBuilder().setRows(3).setColumns(4)));
         assertThat(next(conversation).getStarted().getTaskId()).isEqualTo(id(1));
         assertThat(begun().command.toString())
-                .isEqualTo("ExecCommand[args=[cat], environment=[A=1], user=Optional[app],"
+                .isEqualTo("ExecCommand[args=[cat], environment=[A=1], user=Optional[app], groups=[],"
                         + " directory=Optional[/srv], terminal=Optional[Screen[rows=3, columns=4]]]");
 
         var text = ByteString.copyFromUtf8("hello");
