@@ -19,6 +19,8 @@ public final class Counts {
         var wanted = 0;
         var completed = 0;
         for (var slot : state.slots(service.getId()).values()) {
+            // During an update, a slot also has the task that is to replace its old one.
+            var slotIsWanted = false;
             for (var task : slot.values()) {
                 if (isJob && task.getJobIteration() != service.getJobStatus().getIteration()) {
                     continue;
@@ -27,13 +29,12 @@ public final class Counts {
                 if (active && task.getStatus().getState() == TaskState.TASK_RUNNING) {
                     running++;
                 }
-                if (active || (isJob && task.getStatus().getState() == TaskState.TASK_COMPLETE)) {
-                    wanted++;
-                }
+                slotIsWanted |= active || (isJob && task.getStatus().getState() == TaskState.TASK_COMPLETE);
                 if (task.getStatus().getState() == TaskState.TASK_COMPLETE) {
                     completed++;
                 }
             }
+            wanted += slotIsWanted ? 1 : 0;
         }
         var desired = switch (spec.getModeCase()) {
             case REPLICATED, MODE_NOT_SET -> Replicas.of(spec);

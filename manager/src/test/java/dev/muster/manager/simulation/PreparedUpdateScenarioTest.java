@@ -13,6 +13,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.UpdateStatus;
+import dev.muster.manager.control.Counts;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -94,6 +95,8 @@ class PreparedUpdateScenarioTest {
         var before = ids();
         change(spec -> Specs.image(spec, "gone"));
         assertThat(ids()).isEqualTo(before);
+        assertThat(Counts.of(cluster.state(), cluster.service("web")).getDesired())
+                .isEqualTo(3);
         change(spec -> Specs.image(spec, "v2"));
         assertThat(web.images()).containsExactly("v2", "v2", "v2");
     }
