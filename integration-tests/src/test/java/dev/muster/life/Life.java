@@ -56,6 +56,7 @@ final class Life {
     /** Throws at the first broken promise, with the seed and the events so far. */
     void run(long seed, int count) {
         try (var _ = cluster.outsideInBackground("exec python3 " + Probe.PROGRAM + " " + outside.socket())) {
+            openDashboard();
             var empty = Model.HOSTS.stream()
                     .map(host -> HostContents.of(cluster, host))
                     .toList();
@@ -71,6 +72,16 @@ final class Life {
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     "seed " + seed + ": " + e.getMessage() + "\nthe events:\n" + String.join("\n", journal), e);
+        }
+    }
+
+    /** It stays open, and each host then keeps containers away from its ports. */
+    private void openDashboard() {
+        cluster.type(1, "muster dashboard").ok();
+        for (int host : Model.HOSTS) {
+            await(() -> assertThat(cluster.type(host, "nft list ruleset | grep -ow 9377")
+                            .lines())
+                    .hasSize(Model.MANAGERS));
         }
     }
 
