@@ -26,7 +26,8 @@ public record HostContents(Map<String, List<String>> items) {
         for network in /run/muster/network/netns/net-*; do
             nsenter --net="$network" sh -c 'ip -br link; nft list ruleset'
         done 2>/dev/null | kind in-networks
-        find /sys/fs/cgroup -path '*/GROUP/containers/*/cgroup.procs' | kind cgroups
+        # Where a host hides the unified hierarchy, crun leaves plain directories.
+        find /sys/fs/cgroup -type d -path '*/GROUP/containers/*' ! -fstype tmpfs | kind cgroups
         """;
 
     /** Looks at a host. */
