@@ -68,6 +68,15 @@ def tcp(name: str, port: str) -> list[str]:
     return [call(address, int(port)) for address in addresses(name)]
 
 
+def try_address(address: str) -> list[str]:
+    """Who answers at the address, if anybody does. The time is short, because no answer is the usual result."""
+    try:
+        with socket.create_connection((address, PORT), 0.5) as server:
+            return [server.recv(64).decode()]
+    except OSError:
+        return []
+
+
 class SteadySender:
     """Sends without a pause, and never changes its socket, as a client of statsd or WireGuard does."""
 
@@ -117,6 +126,8 @@ def read(path: str) -> list[str]:
 
 QUESTIONS: dict[str, Callable[..., list[str]]] = {
     "id": lambda: [ID],
+    "addresses": addresses,
+    "try": try_address,
     "tcp": tcp,
     "udp": udp,
     "ping": ping_daemon,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.cluster.TestCluster;
 import dev.muster.life.Census.Container;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +15,21 @@ import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Each container reaches the services of its networks by name, and no others. Published ports answer from everywhere. */
+/**
+ * Each container reaches the services of its networks by name, and no others, neither by name nor by address. Published
+ * ports answer from everywhere.
+ */
 final class NetworkPromises {
     private final TestCluster cluster;
     private final Model model;
     private final Census census;
     private final Map<String, Container> byProbeId = new HashMap<>();
+    private final Map<Service, List<String>> addresses = new EnumMap<>(Service.class);
 
     /**
      * A question for a probe.
      *
-     * @param servers who may answer; if nobody, the name must not resolve
+     * @param servers who may answer; if nobody, a name must not resolve
      * @param all whether each of them must answer
      */
     private record Question(String text, List<Container> servers, boolean all) {}
@@ -34,6 +39,13 @@ final class NetworkPromises {
         this.model = model;
         this.census = census;
         census.probes().forEach(container -> byProbeId.put(container.probe().ask("id"), container));
+        census.probes().forEach(container -> addresses.computeIfAbsent(container.service(), _ -> addresses(container)));
+    }
+
+    /** The virtual address and the tasks' addresses of the container's service, as the container resolves them. */
+    private static List<String> addresses(Container container) {
+        var questions = List.of("addresses " + container.service(), "addresses tasks." + container.service());
+        return container.probe().ask(questions).stream().flatMap(List::stream).toList();
     }
 
     void check(Probe outside) {
@@ -59,6 +71,11 @@ final class NetworkPromises {
             // The virtual address of a service without tasks resolves, and nobody answers there.
             if (!shared || !servers.isEmpty() || server == Service.ALONE) {
                 questions.add(new Question("tcp " + server + " 8000", servers, false));
+            }
+            if (!shared) {
+                addresses
+                        .getOrDefault(server, List.of())
+                        .forEach(address -> questions.add(new Question("try " + address, servers, false)));
             }
             if (server != Service.ALONE) {
                 questions.add(new Question("tcp tasks." + server + " 8000", servers, true));
