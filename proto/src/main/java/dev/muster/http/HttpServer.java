@@ -2,6 +2,7 @@ package dev.muster.http;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -11,6 +12,7 @@ import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -70,7 +72,7 @@ public final class HttpServer implements AutoCloseable {
             Files.createDirectory(
                     closet, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             bind(
-                    EpollServerDomainSocketChannel.class,
+                    EpollServerDomainSocketChannel::new,
                     new DomainSocketAddress(unseen.toString()),
                     channel -> serve(channel, Optional.empty()));
             Files.setPosixFilePermissions(unseen, PosixFilePermissions.fromString("rw-------"));
@@ -124,7 +126,7 @@ public final class HttpServer implements AutoCloseable {
     /** @param first prepares a connection for HTTP */
     private InetSocketAddress bind(InetSocketAddress address, Predicate<InetAddress> proxies, Consumer<Channel> first) {
         try {
-            return (InetSocketAddress) bind(EpollServerSocketChannel.class, address, channel -> {
+            return (InetSocketAddress) bind(HttpServer::ipv4Listener, address, channel -> {
                         if (welcome(channel, proxies)) {
                             first.accept(channel);
                             serve(channel, Optional.of(Patience.USUAL));
@@ -136,6 +138,11 @@ public final class HttpServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen on " + address + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Netty's default socket would accept IPv6 on 0.0.0.0 too, past the guards and firewall rules, which cover IPv4. */
+    private static ServerChannel ipv4Listener() {
+        return new EpollServerSocketChannel(SocketProtocolFamily.INET);
     }
 
     private boolean welcome(Channel channel, Predicate<InetAddress> proxies) {
@@ -155,11 +162,11 @@ public final class HttpServer implements AutoCloseable {
         connections.add(channel);
     }
 
-    private Channel bind(Class<? extends ServerChannel> type, SocketAddress address, Consumer<Channel> welcoming)
+    private Channel bind(ChannelFactory<ServerChannel> listener, SocketAddress address, Consumer<Channel> welcoming)
             throws IOException {
         var bound = new ServerBootstrap()
                 .group(events)
-                .channel(type)
+                .channelFactory(listener)
                 .childOption(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new ChannelInitializer<Channel>() {

@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
 import dev.muster.pki.Pem;
-import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -58,7 +57,6 @@ class HttpDialerTest {
                     }
                 }
             }
-            System.out.println("listeners use only IPv4: " + NetUtil.isIpV4StackPreferred());
         }
     }
 
@@ -85,8 +83,7 @@ class HttpDialerTest {
                         // The certificate is valid for the address, but not for this name.
                         line -> assertThat(line).contains("No subject alternative DNS name matching other.test"),
                         line -> assertThat(line).isEqualTo("http://minio_1:%d/c minio_1:%d", plain, plain),
-                        line -> assertThat(line).isEqualTo("no connection to port %d of 127.0.0.3", plain),
-                        line -> assertThat(line).isEqualTo("listeners use only IPv4: true"));
+                        line -> assertThat(line).isEqualTo("no connection to port %d of 127.0.0.3", plain));
     }
 
     @Test
@@ -99,7 +96,7 @@ class HttpDialerTest {
                         "127.0.0.3 both.test\n::1 six.test both.test\n",
                         "http://six.test:" + port,
                         "http://both.test:" + port))
-                .startsWith(
+                .containsExactly(
                         "http://six.test:%d six.test:%d".formatted(port, port),
                         "http://both.test:%d both.test:%d".formatted(port, port));
     }

@@ -15,6 +15,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.socket.SocketProtocolFamily;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -56,7 +57,8 @@ public final class StrangerLimits {
     /** Makes the server apply these limits to each connection, call and message. */
     public void guard(NettyServerBuilder server) {
         server.channelFactory(() -> {
-                    var listening = new EpollServerSocketChannel();
+                    // Netty's default socket would accept IPv6 on 0.0.0.0 too. Guards and firewall rules cover IPv4.
+                    var listening = new EpollServerSocketChannel(SocketProtocolFamily.INET);
                     listening.pipeline().addFirst(new Entrance());
                     return listening;
                 })

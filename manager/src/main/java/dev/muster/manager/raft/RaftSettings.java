@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import dev.muster.pki.Barred;
 import dev.muster.pki.TlsContexts;
 import java.io.File;
+import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,11 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.epoll.Epoll;
+import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollServerSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.InternetProtocolFamily;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -91,13 +97,24 @@ final class RaftSettings {
         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(barred), true));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, _) -> builder.intercept(new AcknowledgementLimit(machine))
+                (builder, _) -> builder.channelFactory(RaftSettings::ipv4Listener)
+                        .intercept(new AcknowledgementLimit(machine))
                         .intercept(new DurableAnswers(machine, group))
                         .intercept(new CallerCheck(barred, self))
                         // A peer that has no manager's certificate gets no further than the handshake, which must not
                         // take long.
                         .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS));
         return parameters;
+    }
+
+    /**
+     * Netty's default socket would accept IPv6 on 0.0.0.0 too, past the guards and firewall rules, which cover IPv4.
+     * The channel must fit the event loops of Ratis, which are epoll's if that is available.
+     */
+    private static ServerChannel ipv4Listener() {
+        return Epoll.isAvailable()
+                ? new EpollServerSocketChannel(InternetProtocolFamily.IPv4)
+                : new NioServerSocketChannel(SelectorProvider.provider(), InternetProtocolFamily.IPv4);
     }
 
     private static void timings(RaftProperties properties, RaftTimings timings) {
@@ -194,6 +211,7 @@ final class RaftSettings {
 
     private static void transport(RaftProperties properties, RaftConfig config) {
         RaftConfigKeys.Rpc.setType(properties, new AnnouncingRpc());
+        GrpcConfigKeys.setUseEpoll(properties, true);
         GrpcConfigKeys.Server.setHost(properties, config.listen().getHostString());
         GrpcConfigKeys.Server.setPort(properties, config.listen().getPort());
         // Ratis requires a megabyte more than the size of a record.
