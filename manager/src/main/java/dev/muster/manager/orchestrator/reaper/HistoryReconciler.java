@@ -24,8 +24,8 @@ import java.util.random.RandomGenerator;
 /**
  * Keeps each slot's history short: tasks that ended, and those that will never run, are deleted oldest first until the
  * slot has no more tasks than the limit, including the live one. Tasks that other loops still read stay: the last task
- * of a slot without a live task (it says that the slot is spent), the tasks that an update is watching, and those that
- * a job has brought to completion.
+ * of a slot without a live task (it says that the slot is spent), the tasks that an update is watching or may have to
+ * bring back, and those that a job has brought to completion.
  */
 public final class HistoryReconciler implements ControlLoop {
     /** Swarm's history limit, used if the cluster sets none. */
@@ -112,9 +112,9 @@ public final class HistoryReconciler implements ControlLoop {
         if (slot.tasks().size() <= limit) {
             return List.of();
         }
-        var last = slot.isAlive() ? "" : slot.tasks().getLast().getId();
+        var needed = slot.isAlive() ? slot.lostPredecessor() : slot.newest();
         var deletable = slot.tasks().stream()
-                .filter(task -> isOver(task) && !task.getId().equals(last) && !isWatched(service, slot, task))
+                .filter(task -> isOver(task) && !needed.equals(Optional.of(task)) && !isWatched(service, slot, task))
                 .toList();
         return deletable.subList(
                 0, (int) Math.min(deletable.size(), slot.tasks().size() - limit));

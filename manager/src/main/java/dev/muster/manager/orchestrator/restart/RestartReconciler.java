@@ -38,7 +38,8 @@ import java.util.random.RandomGenerator;
  * its replacement in the same slot in the same change set. The replacement is desired READY, so that it prepares itself
  * during the delay; {@link StartReconciler} does the rest. A task that only lost its node is replaced immediately and
  * the move does not count as an attempt. Tasks of global services stay with their node: if it is lost, the global
- * orchestrators stop them. Finds its work by index, so the cost of a pass is proportional to the work.
+ * orchestrators stop them. An update's task that cannot be prepared or placed gives an empty slot back to the old
+ * revision. Finds its work by index, so the cost of a pass is proportional to the work.
  */
 public final class RestartReconciler implements ControlLoop {
     private static final Set<TaskState> WANTED =
@@ -49,6 +50,7 @@ public final class RestartReconciler implements ControlLoop {
             TaskState.TASK_FAILED,
             TaskState.TASK_REJECTED,
             TaskState.TASK_ORPHANED);
+    private static final Set<TaskState> UNPLACED = EnumSet.of(TaskState.TASK_NEW, TaskState.TASK_PENDING);
 
     /** Keeps one pass, and what it proposes in one step, small; the accepted changes trigger the next pass. */
     private static final int MAX_RESTARTS = 1000;
@@ -64,7 +66,7 @@ public final class RestartReconciler implements ControlLoop {
         var reasons = new ArrayList<Reason>();
         var replacements = new Replacements(state, random, now);
         Optional<Instant> nextWakeup = Optional.empty();
-        for (var task : candidates(state, touched)) {
+        for (var task : candidates(state, touched, replacements)) {
             if (changeSets.size() == MAX_RESTARTS) {
                 break;
             }
@@ -92,7 +94,7 @@ public final class RestartReconciler implements ControlLoop {
                 : Optional.empty();
     }
 
-    private static Collection<Task> candidates(ClusterState state, Touched touched) {
+    private static Collection<Task> candidates(ClusterState state, Touched touched, Replacements replacements) {
         Map<String, Task> found = new TreeMap<>();
         for (var desired : WANTED) {
             for (var observed : ENDED) {
@@ -110,6 +112,16 @@ public final class RestartReconciler implements ControlLoop {
                         found.put(id, task);
                     }
                 });
+            }
+        }
+        for (var desired : WANTED) {
+            for (var observed : UNPLACED) {
+                state.tasksIn(desired, observed).values().stream()
+                        .filter(SlotTasks::isPlaceless)
+                        .filter(task -> state.service(task.getServiceId())
+                                .flatMap(service -> comingBack(service, task, replacements))
+                                .isPresent())
+                        .forEach(task -> found.put(task.getId(), task));
             }
         }
         return found.values();
@@ -138,9 +150,7 @@ public final class RestartReconciler implements ControlLoop {
             List<ChangeSet> changeSets,
             List<Reason> reasons) {
         var policy = RestartRule.policy(service);
-        var lost = replacements
-                .lostBefore(service, task)
-                .filter(old -> mayRestart(service, old, !SlotTasks.endedByItself(old)));
+        var lost = comingBack(service, task, replacements);
         var earlier = lost.orElse(task);
         boolean displaced = !SlotTasks.endedByItself(earlier)
                 && (lost.isPresent() || NodeStanding.evicts(state.node(task.getNodeId())));
@@ -168,6 +178,13 @@ public final class RestartReconciler implements ControlLoop {
             reasons.add(reason(service, task, "is not restarted: its restart policy does not allow it"));
         }
         changeSets.add(changes.build());
+    }
+
+    /** The old task that is restarted in place of this one. */
+    private static Optional<Task> comingBack(Service service, Task task, Replacements replacements) {
+        return replacements
+                .lostBefore(service, task)
+                .filter(old -> mayRestart(service, old, !SlotTasks.endedByItself(old)));
     }
 
     private static boolean mayRestart(Service service, Task task, boolean displaced) {

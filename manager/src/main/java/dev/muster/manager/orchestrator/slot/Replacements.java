@@ -9,6 +9,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.placement.FailureMemory;
+import dev.muster.manager.placement.NodeStanding;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.HashMap;
@@ -89,17 +90,25 @@ public final class Replacements {
     }
 
     /**
-     * The old task that was not restarted because this one was to take its place, if this one could not be prepared and
-     * leaves the slot empty.
+     * The old task that was not restarted because this one was to take its place, if this one could not be prepared or
+     * placed, and leaves the slot empty.
      */
     public Optional<Task> lostBefore(Service service, Task task) {
-        if (task.getStatus().getState() != TaskState.TASK_REJECTED || task.getResumes()) {
+        boolean rejected = task.getStatus().getState() == TaskState.TASK_REJECTED;
+        if (!(rejected || SlotTasks.isPlaceless(task)) || task.getResumes() || !isUnproven(service)) {
             return Optional.empty();
         }
         var slot = SlotTasks.around(state, service, task);
-        return slot.lastStarted()
-                .filter(old -> slot.living().size() == 1 && !old.getSuccessor().isEmpty())
-                .filter(old -> keepsRevision(service, old));
+        return slot.lostPredecessor()
+                .filter(old -> slot.living().size() == 1 && keepsRevision(service, old))
+                .filter(old -> rejected || !madeRoom(old, task));
+    }
+
+    /** Whether the old task was stopped so that this one can be placed, which may take a moment. */
+    private boolean madeRoom(Task old, Task task) {
+        return old.getSuccessor().equals(task.getId())
+                && !SlotTasks.endedByItself(old)
+                && !NodeStanding.evicts(state.node(old.getNodeId()));
     }
 
     private boolean keepsRevision(Service service, Task task) {

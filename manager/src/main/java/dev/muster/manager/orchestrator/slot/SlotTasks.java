@@ -142,6 +142,26 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
         return tasks.reversed().stream().filter(SlotTasks::hasStarted).findFirst();
     }
 
+    /**
+     * The old task that has gone before its successor, or a task in place of that, has started. It comes back if they
+     * cannot run.
+     */
+    public Optional<Task> lostPredecessor() {
+        return tasks.reversed().stream()
+                .filter(task -> hasStarted(task) && !isWithdrawn(task))
+                .findFirst()
+                .filter(old -> isAlive() && !alive(old) && !old.getSuccessor().isEmpty());
+    }
+
+    /** Whether the task was stopped, and nothing shows that it has ever run. */
+    private static boolean isWithdrawn(Task task) {
+        return TaskStates.ended(task)
+                && !endedByItself(task)
+                && !task.getResumes()
+                && !task.getUpdate().hasRanAt()
+                && task.getSuccessor().isEmpty();
+    }
+
     /** Whether the task was considered, and got no node or no address. */
     public static boolean isPlaceless(Task task) {
         return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)

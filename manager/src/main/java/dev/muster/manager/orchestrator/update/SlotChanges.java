@@ -169,7 +169,7 @@ final class SlotChanges {
     /** The task that users count on: it runs, or is about to run again after a restart or a move. */
     private static Optional<Task> serving(SlotTasks slot) {
         return slot.tasks().stream()
-                .filter(task -> TaskStates.active(task) && SlotTasks.hasStarted(task) && !SlotTasks.isPlaceless(task))
+                .filter(task -> TaskStates.active(task) && SlotTasks.hasStarted(task))
                 .max(Comparator.comparingInt(
                         task -> TaskStates.order(task.getStatus().getState())));
     }
@@ -199,7 +199,7 @@ final class SlotChanges {
         return new SlotTasks(slot.slot(), others).furthest();
     }
 
-    private void stopOthers(SlotTasks slot, Task kept) {
+    void stopOthers(SlotTasks slot, Task kept) {
         slot.living().stream()
                 .filter(task -> !task.getId().equals(kept.getId()))
                 // Two up-to-date tasks: one is leaving its node, and stays until the other runs.

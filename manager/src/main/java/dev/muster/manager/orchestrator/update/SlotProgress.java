@@ -12,7 +12,7 @@ import java.time.Instant;
  * @param mark the update status to record on that task
  * @param since when the slot left the previous stage
  * @param placeless whether no node was found for the task
- * @param alone whether no other task is to run in the slot meanwhile
+ * @param alone whether no other task can run in the slot meanwhile
  */
 record SlotProgress(String taskId, TaskUpdate mark, Stage stage, Instant since, boolean placeless, boolean alone) {
     enum Stage {

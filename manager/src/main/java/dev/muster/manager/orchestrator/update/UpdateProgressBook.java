@@ -213,7 +213,9 @@ final class UpdateProgressBook {
                 return SlotProgress.over(task, mark, Stage.FAILED, RestartRule.ended(task));
             }
             if (!TaskStates.ended(task) && SlotTasks.alive(task)) {
-                return SlotProgress.waiting(task, mark, now, slot.living().size() == 1);
+                boolean alone =
+                        slot.living().stream().allMatch(other -> other.equals(task) || SlotTasks.isPlaceless(other));
+                return SlotProgress.waiting(task, mark, now, alone);
             }
             // Stopped or moved by something else, which is no failure of the new version. Its replacement is waited for
             // instead.

@@ -175,6 +175,7 @@ final class UpdateRun {
 
     /** Notes what became of the slots that were begun, and ends the old tasks of those where the new one runs. */
     private void settle(UpdateProgressBook book, Map<Slot, SlotTasks> slots, boolean paused) {
+        boolean proven = book.bySlot().values().stream().anyMatch(progress -> progress.stage() == Stage.RAN);
         book.bySlot().forEach((slot, progress) -> {
             var task = state.task(progress.taskId());
             task.ifPresent(noted -> changes.note(slot, noted, progress.mark()));
@@ -182,6 +183,10 @@ final class UpdateRun {
                 decision = decision.with(new Reason(
                         ObjectKey.service(service.getId()),
                         "the update waits for task " + progress.taskId() + " to run"));
+            }
+            if (proven && progress.placeless() && progress.alone()) {
+                // An old task that waits for a node as well is needed only until the new version runs somewhere.
+                task.ifPresent(waiting -> changes.stopOthers(slots.get(slot), waiting));
             }
             if (progress.placeless() && !paused) {
                 task.ifPresent(waiting -> changes.makeRoom(slots.get(slot), waiting, progress.mark()));
