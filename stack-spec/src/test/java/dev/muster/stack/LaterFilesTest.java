@@ -33,7 +33,7 @@ class LaterFilesTest {
         secrets: [{source: a, target: key}] | secrets: [{source: b, target: key}]
         dns: 1.1.1.1 | dns: 1.1.1.1
         """)
-    void whatComesLaterWins(String earlier, String later) {
+    void aLaterFileOverridesTheValuesOfAnEarlierOne(String earlier, String later) {
         var alone = Stacks.of(file(later)).web();
         assertThat(Stacks.of(file(earlier), file(later)).web()).isEqualTo(alone);
         assertThat(Stacks.of(file("extends: {file: base.yml, service: web}, " + later))

@@ -199,7 +199,7 @@ class DependencyScenarioTest {
     }
 
     @Test
-    void whatIsNotRequiredIsWaitedForOnlyWhileItIsOnItsWay() {
+    void anOptionalDependencyIsNotWaitedForIfItFailsOrHasNoNode() {
         cluster.create(Specs.constrained(Specs.replicated("nowhere", 1), "node.id == none"));
         cluster.create(Specs.image(Specs.replicated("broken", 1), "broken"));
         cluster.create(migration("migrates"));
