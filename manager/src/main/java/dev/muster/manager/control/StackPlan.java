@@ -98,6 +98,7 @@ final class StackPlan {
     Decided decide(Collection<ServiceSpec> services, boolean prune) {
         StackCheck.externals(state, stack);
         notes.addAll(ownership.ownExternals());
+        notes.addAll(StackVolumes.check(state, stack.getNamespace(), services));
         if (prune) {
             pruneServices();
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.Mount;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.StackSpec;
 import java.util.List;
@@ -97,6 +98,46 @@ class StackOwnershipTest {
         assertThat(fixture.state().networks()).isEqualTo(before.networks());
         assertThat(fixture.state().secrets()).isEqualTo(before.secrets());
         assertThat(fixture.state().configs()).isEqualTo(before.configs());
+    }
+
+    /** A stack whose service mounts this volume, which the mount labels as the stack's unless it is external. */
+    private static StackSpec.Builder mounting(String name, String volume, boolean external) {
+        var web = spec(name + "_web", "nginx");
+        web.getAnnotationsBuilder().putLabels(StackCheck.NAMESPACE_LABEL, name);
+        var mount = web.getTaskBuilder().getContainerBuilder().addMountsBuilder();
+        mount.setType(Mount.Type.VOLUME).setSource(volume).setTarget("/data");
+        if (!external) {
+            mount.getVolumeBuilder().putLabels(StackCheck.NAMESPACE_LABEL, name);
+        }
+        return stack(name).addServices(web);
+    }
+
+    @Test
+    void refusesAVolumeWhoseNameMeetsThatOfAnotherStack() {
+        deploy(mounting("a_b", "a_b_c", false));
+
+        assertRefused(
+                mounting("a", "a_b_c", false),
+                "volume a_b_c exists and is not part of stack a, but of stack a_b; " + ADVICE);
+    }
+
+    @Test
+    void sharesAVolumeThatIsExternalOrHasAChosenName() {
+        assertThat(deploy(mounting("backup", "a_b_c", false))).isEmpty();
+        assertThat(deploy(mounting("a", "a_b_c", true))).isEmpty();
+        assertThat(deploy(mounting("a_b", "a_b_c", false))).isEmpty();
+        assertThat(deploy(mounting("report", "a_b_c", false))).isEmpty();
+        assertThat(deploy(mounting("a_b", "a_b_c", false))).isEmpty();
+    }
+
+    @Test
+    void stacksThatShareAVolumeByAccidentAlreadyAreWarned() {
+        deploy(mounting("a_b", "a_b_c", false));
+        fixture.service(mounting("a", "a_b_c", false).getServicesBuilder(0));
+
+        assertThat(deploy(mounting("a", "a_b_c", false)))
+                .containsExactly("volume a_b_c is also a volume of stack a_b, so both stacks have the same data on a"
+                        + " node: " + ADVICE);
     }
 
     @Test
