@@ -127,7 +127,7 @@ public final class ManagerNode implements AutoCloseable {
         this.usage = new ClusterUsage(usages, new UsageLink(link), sources.clock(), sources.nanoTime());
         var log = new PeerLog(raft, place.epoch());
         this.reads = new LinearizableReads(log, states, link, known::address);
-        this.readiness = new Readiness(peers, known::all, raftConfig, raft, reads, sources.clock());
+        this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, sources.clock());
         this.proposer = new ProposalGate(
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
         this.lockWatch = new LockWatch(keys, states, around.identitySeal());

@@ -1,31 +1,24 @@
 package dev.muster.manager.assembly;
 
-import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.Peer;
 import dev.muster.manager.peer.Absence;
 import dev.muster.manager.peer.LinearizableReads;
 import dev.muster.manager.peer.PeerLinks;
-import dev.muster.manager.raft.RaftConfig;
 import dev.muster.manager.raft.RaftNode;
-import dev.muster.manager.raft.Rehearsal;
-import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Keeps this manager ready for a change of leader. The change is faster when no handshakes are needed and its code has
- * run before. So this class keeps gRPC and Raft connections to the other managers open, and rehearses leading.
- * {@link #close} ends it and closes the connections.
+ * Keeps this manager ready for a change of leader. The change is faster when no handshakes are needed, so this class
+ * keeps gRPC and Raft connections to the other managers open. {@link #close} ends it and closes the connections.
  */
 final class Readiness implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Readiness.class.getName());
@@ -33,22 +26,12 @@ final class Readiness implements AutoCloseable {
     /** The interval between checks, and so the longest time that a returning manager may be without connections. */
     private static final long LOOK_SECONDS = 2;
 
-    /** By then a newly started manager has done its more urgent work. */
-    private static final long REHEARSAL_SECONDS = 3;
-
-    /** How long {@link #close} waits for a rehearsal to end, because the rehearsal uses this manager's directory. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-
-    /** One rehearsal per process is enough, because its effect lasts. */
-    private static final AtomicBoolean REHEARSED = new AtomicBoolean();
-
     private final PeerLinks peers;
     private final Supplier<List<Peer>> managers;
-    private final RaftConfig config;
+    private final String nodeId;
     private final RaftNode raft;
     private final LinearizableReads reads;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread rehearsal;
     private final InstantSource clock;
     private volatile Outlook outlook = Outlook.LED;
 
@@ -66,29 +49,27 @@ final class Readiness implements AutoCloseable {
      * Does nothing before {@link #start}.
      *
      * @param managers all managers of the cluster
-     * @param config the configuration of this manager's Raft member
-     * @param raft that member
+     * @param nodeId this manager's node
+     * @param raft its Raft member
      * @param reads this manager's reads
      */
     Readiness(
             PeerLinks peers,
             Supplier<List<Peer>> managers,
-            RaftConfig config,
+            String nodeId,
             RaftNode raft,
             LinearizableReads reads,
             InstantSource clock) {
         this.clock = clock;
         this.peers = peers;
         this.managers = managers;
-        this.config = config;
+        this.nodeId = nodeId;
         this.raft = raft;
         this.reads = reads;
-        this.rehearsal = Thread.ofVirtual().name("rehearsal").unstarted(this::rehearse);
     }
 
     void start() {
         Thread.ofVirtual().name("standing-links").start(this::run);
-        rehearsal.start();
     }
 
     private void run() {
@@ -104,8 +85,7 @@ final class Readiness implements AutoCloseable {
     private void look() {
         try {
             peers.keep(managers.get().stream()
-                    .filter(manager ->
-                            !manager.getNodeId().equals(config.member().nodeId()))
+                    .filter(manager -> !manager.getNodeId().equals(nodeId))
                     .map(Peer::getAddress)
                     .collect(Collectors.toSet()));
             raft.keepLinks();
@@ -130,29 +110,9 @@ final class Readiness implements AutoCloseable {
         return outlook.absence().map(Absence::text).orElse("");
     }
 
-    private void rehearse() {
-        try {
-            if (!closed.await(REHEARSAL_SECONDS, TimeUnit.SECONDS) && !raft.leads() && !REHEARSED.getAndSet(true)) {
-                new Rehearsal(config).run();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            LOG.log(
-                    DEBUG,
-                    "the first time that this manager leads will take a little longer to begin: {0}",
-                    e.getMessage());
-        }
-    }
-
     @Override
     public void close() {
         closed.countDown();
         peers.close();
-        try {
-            var _ = rehearsal.join(PATIENCE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -66,11 +66,12 @@ final class GroupDirectories {
         }
     }
 
-    /** Deletes what other epochs have left. */
+    /** Deletes what other epochs have left, and the temporary group "rehearsal" of earlier versions. */
     static void deleteOthers(Path directory, long epoch) throws IOException {
         var own = storage(directory, epoch);
         try (var found = Files.newDirectoryStream(
-                directory, path -> path.getFileName().toString().matches("log(-[0-9]+)?") && !path.equals(own))) {
+                directory,
+                path -> path.getFileName().toString().matches("log(-[0-9]+)?|rehearsal") && !path.equals(own))) {
             for (var other : found) {
                 delete(other);
             }
