@@ -21,6 +21,9 @@ import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.Pem;
 import dev.muster.pki.TlsContexts;
 import dev.muster.pki.TrustRoots;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -31,6 +34,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The requests that a manager sends to a real external certificate authority, and the answers that it accepts. */
 class CfsslAuthorityTest {
@@ -89,6 +93,39 @@ class CfsslAuthorityTest {
                 .containsExactly(
                         "O=c1,OU=swarm-manager,CN=m1 by nobody",
                         "O=c1,OU=swarm-worker,CN=w1 by CN=m1,OU=swarm-manager,O=c1");
+    }
+
+    /** Has one certificate signed. The arguments are the authority's URL and its root. */
+    public static final class Client {
+        private Client() {}
+
+        public static void main(String[] arguments) {
+            var authority = ExternalCa.newBuilder().setUrl(arguments[0]).build();
+            var root = Pem.readCertificates(arguments[1].getBytes(StandardCharsets.US_ASCII))
+                    .getFirst();
+            new CfsslAuthority(Optional::empty).sign(authority, root, request(NodeKeys.generate(RANDOM)), WORKER);
+        }
+    }
+
+    /** Only a new process can have host names of its own. */
+    @Test
+    void theAuthorityIsReachedAtTheSecondAddressOfItsName(@TempDir Path directory) throws Exception {
+        var hosts = "127.0.0.3 " + CfsslServer.NAME + "\n127.0.0.1 " + CfsslServer.NAME + "\n";
+        var client = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-Djdk.httpclient.allowRestrictedHeaders=host",
+                        "-Djdk.net.hosts.file=" + Files.writeString(directory.resolve("hosts"), hosts),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Client.class.getName(),
+                        server.url().replace("127.0.0.1", CfsslServer.NAME),
+                        server.rootPem())
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(server.asked()).as(output).containsExactly("O=c1,OU=swarm-worker,CN=w1 by nobody");
+        assertThat(client.waitFor()).as(output).isZero();
     }
 
     /** This is the case while the cluster moves to the authority's root. */

@@ -52,10 +52,12 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 
 /**
  * A standalone certificate authority that answers cfssl's {@code sign} over HTTPS. Its server certificate is signed by
- * its root, for the address that it listens on. It records each request and its caller.
+ * its root, for the address that it listens on and for {@link #NAME}.
+ * It records each request and its caller.
  */
 final class CfsslServer implements AutoCloseable {
     static final String PATH = "/api/v1/cfssl/sign";
+    static final String NAME = "ca.test";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration ROOT_LIFETIME = Duration.ofDays(3650);
@@ -135,7 +137,7 @@ final class CfsslServer implements AutoCloseable {
                 new X500Name("CN=Outside CA"),
                 own.getPublic(),
                 ROOT_LIFETIME,
-                List.of(new GeneralName(GeneralName.iPAddress, address)),
+                List.of(new GeneralName(GeneralName.iPAddress, address), new GeneralName(GeneralName.dNSName, NAME)),
                 false);
         var store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

@@ -5,13 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ExternalCa;
+import dev.muster.dial.HttpDialer;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -77,15 +78,8 @@ public final class CfsslAuthority implements OutsideAuthority {
 
     @Override
     public void reach(ExternalCa authority, X509Certificate root) {
-        send(
-                authority,
-                root,
-                client -> client.send(
-                        HttpRequest.newBuilder(URI.create(authority.getUrl()))
-                                .timeout(TIMEOUT)
-                                .method("HEAD", HttpRequest.BodyPublishers.noBody())
-                                .build(),
-                        HttpResponse.BodyHandlers.discarding()));
+        var request = HttpRequest.newBuilder().method("HEAD", HttpRequest.BodyPublishers.noBody());
+        send(authority, root, request, HttpResponse.BodyHandlers.discarding());
     }
 
     private static ObjectNode body(ExternalCa authority, byte[] request) {
@@ -95,17 +89,14 @@ public final class CfsslAuthority implements OutsideAuthority {
     }
 
     private List<X509Certificate> post(ExternalCa authority, X509Certificate root, ObjectNode body) {
-        var request = HttpRequest.newBuilder(URI.create(authority.getUrl()))
-                .timeout(TIMEOUT)
+        var request = HttpRequest.newBuilder()
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
         var response = send(
                 authority,
                 root,
-                client -> client.send(
-                        request,
-                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_ANSWER_BYTES)));
+                request,
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_ANSWER_BYTES));
         try {
             var answer = JSON.readTree(response.body());
             if (!answer.path("success").asBoolean()) {
@@ -129,18 +120,12 @@ public final class CfsslAuthority implements OutsideAuthority {
         return said.isEmpty() ? "it does not say why" : String.join("; ", said);
     }
 
-    @FunctionalInterface
-    private interface Exchange<T> {
-        HttpResponse<T> with(HttpClient client) throws IOException, InterruptedException;
-    }
-
-    private <T> HttpResponse<T> send(ExternalCa authority, X509Certificate root, Exchange<T> exchange) {
-        try (var client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .sslContext(tls(root))
-                .build()) {
-            return exchange.with(client);
+    private <T> HttpResponse<T> send(
+            ExternalCa authority, X509Certificate root, HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
+        var tls = tls(root);
+        var ciphers = List.of(tls.getDefaultSSLParameters().getCipherSuites());
+        try (var dialer = new HttpDialer(tls, ciphers, TIMEOUT, ProxySelector.getDefault())) {
+            return dialer.send(URI.create(authority.getUrl()), request.timeout(TIMEOUT), body);
         } catch (IOException e) {
             throw TrustFailure.temporary(
                     "the external CA at " + authority.getUrl() + " cannot be reached: " + reason(e));
