@@ -57,10 +57,16 @@ public final class LogDialer implements AutoCloseable {
         if (address.port() == 0) {
             return open(new DomainSocketAddress(address.place()), target, origin);
         }
+        return openAny(List.of(InetAddress.getAllByName(address.place())), target, origin);
+    }
+
+    /** Tries the addresses in order. If all fail, it throws the first failure. */
+    LogConnection openAny(List<InetAddress> addresses, LogTarget target, LogOrigin origin)
+            throws IOException, InterruptedException {
         Optional<IOException> first = Optional.empty();
-        for (var each : InetAddress.getAllByName(address.place())) {
+        for (var each : addresses) {
             try {
-                return open(new InetSocketAddress(each, address.port()), target, origin);
+                return open(new InetSocketAddress(each, target.address().port()), target, origin);
             } catch (IOException e) {
                 first = first.or(() -> Optional.of(e));
             }
