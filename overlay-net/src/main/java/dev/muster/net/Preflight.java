@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Checks that the host has what the overlay needs. It tries to load modules before it reports a
@@ -112,21 +114,33 @@ final class Preflight {
                     "Install the package nftables (libnftables1).");
             return;
         }
-        var problem = NetworkNamespace.scratch(NftablesProbe::problem);
-        if (problem.isPresent()) {
-            fatal(
-                    "nftables",
-                    "The kernel refuses the overlay's tables: " + problem.get(),
-                    "Boot a kernel from 5.16 on with nftables, NAT, fib, numgen, masquerade, reject, timeouts and"
-                            + " zones of connections (Debian 12's has them).");
-        } else {
-            mesh().ifPresent(findings::add);
-        }
+        probe(Preflight::tables).ifPresent(findings::add);
+    }
+
+    /** Runs a check with the nftables of a temporary namespace. */
+    static Optional<PreflightFinding> probe(Function<Consumer<String>, Optional<PreflightFinding>> check) {
+        return NetworkNamespace.scratch(() -> {
+            try (var nftables = Nftables.open()) {
+                return check.apply(nftables::run);
+            }
+        });
+    }
+
+    /** Says which of the overlay's tables the kernel refuses; empty if it takes all. */
+    static Optional<PreflightFinding> tables(Consumer<String> nftables) {
+        return NftablesProbe.problem(nftables)
+                .map(problem -> new PreflightFinding(
+                        FATAL,
+                        "nftables",
+                        "The kernel refuses the overlay's tables: " + problem,
+                        "Boot a kernel from 5.16 on with nftables, NAT, fib, numgen, masquerade, reject, timeouts and"
+                                + " zones of connections (Debian 12's has them)."))
+                .or(() -> mesh(nftables));
     }
 
     /** Says that tasks with ports in the routing mesh cannot run on this kernel; empty if they can. */
-    static Optional<PreflightFinding> mesh() {
-        return NetworkNamespace.scratch(NftablesProbe::meshProblem)
+    static Optional<PreflightFinding> mesh(Consumer<String> nftables) {
+        return NftablesProbe.meshProblem(nftables)
                 .map(problem -> new PreflightFinding(
                         WARNING,
                         "mesh",

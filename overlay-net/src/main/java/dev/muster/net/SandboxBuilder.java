@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Creates and removes the kernel objects of a sandbox. The overlay calls this class under its lock. */
@@ -88,17 +90,39 @@ final class SandboxBuilder {
         connect(plugs, egress, plugs.size(), inside);
         var sockets = ResolverSockets.open(0, 0);
         try (var nftables = Nftables.open()) {
-            nftables.run(SandboxTable.first(sockets.udpPort(), sockets.tcpPort(), ingress(plugs, egress, true)));
+            writeTables(
+                    nftables::run,
+                    () -> Preflight.probe(Preflight::mesh),
+                    sockets.udpPort(),
+                    sockets.tcpPort(),
+                    ingress(plugs, egress, true));
         } catch (RuntimeException e) {
             sockets.close();
-            if (e instanceof NftablesException && ingress(plugs, egress, true).isPresent()) {
-                Preflight.mesh().ifPresent(missing -> {
-                    throw OverlayException.fatal(missing.problem() + " " + missing.remedy());
-                });
-            }
             throw e;
         }
         return sockets;
+    }
+
+    /**
+     * Writes the tables of a new sandbox.
+     *
+     * @param meshCheck asked only after a refusal
+     * @throws OverlayException fatal, if the sandbox is in the routing mesh and the kernel cannot do that
+     */
+    static void writeTables(
+            Consumer<String> nftables,
+            Supplier<Optional<PreflightFinding>> meshCheck,
+            int dnsUdpPort,
+            int dnsTcpPort,
+            Optional<SandboxTable.Ingress> ingress) {
+        try {
+            nftables.accept(SandboxTable.first(dnsUdpPort, dnsTcpPort, ingress));
+        } catch (NftablesException e) {
+            ingress.flatMap(_ -> meshCheck.get()).ifPresent(missing -> {
+                throw OverlayException.fatal(missing.problem() + " " + missing.remedy());
+            });
+            throw e;
+        }
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Tests whether nftables and the kernel support our rules. */
 public final class NftablesProbe {
@@ -19,16 +20,20 @@ public final class NftablesProbe {
 
     private NftablesProbe() {}
 
-    /** Writes each kind of our tables once, in the namespace of the calling thread, which should be a temporary one. */
-    public static Optional<String> problem() {
-        try (var nftables = Nftables.open()) {
+    /**
+     * Writes each kind of our tables once.
+     *
+     * @param nftables runs a transaction as {@link Nftables#run} does, in a temporary namespace
+     */
+    public static Optional<String> problem(Consumer<String> nftables) {
+        try {
             var slots = new Slots(List.of(SAMPLE), 0);
-            nftables.run(new VipText(IpVersion.V4)
+            nftables.accept(new VipText(IpVersion.V4)
                     .whole(new VipTable.State(
                             SAMPLE, new Balance<>(new TreeMap<>(Map.of(SAMPLE, slots))), Set.of(SAMPLE))));
             var mesh = new TreeMap<PublishedPort, Slots>();
             mesh.put(new PublishedPort(PortProtocol.PROTOCOL_TCP, 80), slots);
-            nftables.run(HostTable.whole(
+            nftables.accept(HostTable.whole(
                     "muster-probe",
                     new HostTable.State(
                             new HostTable.Frame(
@@ -38,7 +43,7 @@ public final class NftablesProbe {
                             new TreeMap<>(),
                             Map.of(),
                             Set.of(new HostTable.Target(SAMPLE, 80)))));
-            nftables.run(SandboxTable.anew(1, 1, Optional.empty()));
+            nftables.accept(SandboxTable.anew(1, 1, Optional.empty()));
             return Optional.empty();
         } catch (NftablesException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -46,9 +51,9 @@ public final class NftablesProbe {
     }
 
     /** Likewise for the tables of tasks with ports in the routing mesh, which need netfilter's egress hook. */
-    public static Optional<String> meshProblem() {
-        try (var nftables = Nftables.open()) {
-            nftables.run(SandboxTable.anew(
+    public static Optional<String> meshProblem(Consumer<String> nftables) {
+        try {
+            nftables.accept(SandboxTable.anew(
                     1,
                     1,
                     Optional.of(new SandboxTable.Ingress("lo", "lo", SAMPLE, new TreeSet<>(Set.of(SAMPLE)), true))));
