@@ -17,7 +17,6 @@ import dev.muster.pki.UnlockKey;
 import dev.muster.rpc.RpcCode;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -26,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A host's cluster membership, from the start of the daemon: either none yet, or a resumed one. Changes run one at a
- * time, inside {@link #change}; reads wait only for the start of the daemon. Closing stops the daemon's work and leaves the containers
- * running.
+ * time, inside {@link #change}; reads wait only for the start of the daemon. Closing stops the daemon's work and leaves
+ * the containers running.
  */
 public final class ClusterPart implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterPart.class.getName());
@@ -40,15 +39,13 @@ public final class ClusterPart implements AutoCloseable {
     /** How long a call waits for a daemon that has just started to resume its membership. */
     private static final Duration RESUME_BOUND = Duration.ofSeconds(10);
 
-    private final CountDownLatch resumed = new CountDownLatch(1);
     private final Host host;
     private final MemberFiles files;
+    private final MemberStatus status;
     private final MemberFactory members;
     private final EventFeed events;
     private final ReentrantLock changing = new ReentrantLock();
     private volatile @Nullable Member member;
-    private volatile LocalNodeState state;
-    private volatile String error = "";
 
     /**
      * The keys that opened the manager's log, kept in case the manager does not start. On a locked disk they are not
@@ -59,7 +56,7 @@ public final class ClusterPart implements AutoCloseable {
     public ClusterPart(Host host) {
         this.host = host;
         this.files = MemberFiles.in(host.options().dataDir);
-        this.state = files.exist() ? LocalNodeState.LOCAL_PENDING : LocalNodeState.LOCAL_INACTIVE;
+        this.status = new MemberStatus(files.exist(), RESUME_BOUND);
         this.members = new MemberFactory(host, files);
         this.events = new EventFeed(
                 () -> member().flatMap(Member::manager).map(ManagerNode::states),
@@ -107,7 +104,7 @@ public final class ClusterPart implements AutoCloseable {
                 takeUp(LocalManager.keys(host, Optional.empty()), LocalManager.OWN_LOG);
             }
         } catch (ManagerLocked e) {
-            state = LocalNodeState.LOCAL_LOCKED;
+            status.set(LocalNodeState.LOCAL_LOCKED);
             LOG.log(
                     System.Logger.Level.WARNING,
                     "this manager is locked: it serves nothing until 'muster swarm unlock' gets the unlock key."
@@ -115,23 +112,22 @@ public final class ClusterPart implements AutoCloseable {
         } catch (RuntimeException e) {
             failed(e);
         } finally {
-            resumed.countDown();
+            status.resumed();
             changing.unlock();
         }
     }
 
     private void takeUp(Optional<ManagerKeys> keys, Duration patience) {
-        state = LocalNodeState.LOCAL_PENDING;
+        status.set(LocalNodeState.LOCAL_PENDING);
         opened = keys;
         keys.ifPresent(known -> files.identities()
                 .openWith(new IdentitySeal(known.identityKey(), host.sources().secureRandom())));
         member = members.resume(keys, patience);
-        state = LocalNodeState.LOCAL_ACTIVE;
+        status.set(LocalNodeState.LOCAL_ACTIVE);
     }
 
     private void failed(RuntimeException e) {
-        state = LocalNodeState.LOCAL_ERROR;
-        error = String.valueOf(e.getMessage());
+        status.fail(String.valueOf(e.getMessage()));
         LOG.log(System.Logger.Level.ERROR, "cannot resume this node's part in its cluster", e);
     }
 
@@ -152,11 +148,11 @@ public final class ClusterPart implements AutoCloseable {
 
     /** Whether this host is in no cluster, and has no manager's state that a new cluster would replace. */
     public boolean isFresh() {
-        return state == LocalNodeState.LOCAL_INACTIVE && !files.exist() && !LocalManager.hasKeys(host);
+        return state() == LocalNodeState.LOCAL_INACTIVE && !files.exist() && !LocalManager.hasKeys(host);
     }
 
     public void requireNone() {
-        if (member != null || state != LocalNodeState.LOCAL_INACTIVE || files.exist()) {
+        if (member != null || state() != LocalNodeState.LOCAL_INACTIVE || files.exist()) {
             throw ControlFailure.unavailable(SwarmMessages.MEMBER_ALREADY);
         }
     }
@@ -166,7 +162,7 @@ public final class ClusterPart implements AutoCloseable {
         requireNone();
         Member entered = way.apply(members);
         member = entered;
-        state = LocalNodeState.LOCAL_ACTIVE;
+        status.set(LocalNodeState.LOCAL_ACTIVE);
         return entered;
     }
 
@@ -174,7 +170,7 @@ public final class ClusterPart implements AutoCloseable {
      * Forces a new cluster from this manager's state. After a failure the state is kept, so the call can be retried.
      */
     public Member force(InitRequest request) {
-        if (state == LocalNodeState.LOCAL_LOCKED) {
+        if (state() == LocalNodeState.LOCAL_LOCKED) {
             throw ControlFailure.unavailable(SwarmMessages.LOCKED);
         }
         NodeIdentity identity = files.identities()
@@ -190,20 +186,18 @@ public final class ClusterPart implements AutoCloseable {
                 Optional.ofNullable(stopping).flatMap(Member::keys).or(() -> opened);
         opened = keys;
         member = null;
-        state = LocalNodeState.LOCAL_PENDING;
+        status.set(LocalNodeState.LOCAL_PENDING);
         try {
             if (stopping != null) {
                 stopping.close();
             }
             Member forced = members.force(membership, identity, keys, request);
             member = forced;
-            state = LocalNodeState.LOCAL_ACTIVE;
-            error = "";
+            status.set(LocalNodeState.LOCAL_ACTIVE);
             return forced;
         } catch (RuntimeException e) {
-            state = LocalNodeState.LOCAL_ERROR;
-            error = "cannot create a new cluster from this manager's state: " + e.getMessage();
-            throw new ControlFailure(RpcCode.INTERNAL, error);
+            status.fail("cannot create a new cluster from this manager's state: " + e.getMessage());
+            throw new ControlFailure(RpcCode.INTERNAL, error());
         }
     }
 
@@ -221,8 +215,7 @@ public final class ClusterPart implements AutoCloseable {
         files.delete();
         LocalManager.erase(host);
         opened = Optional.empty();
-        state = LocalNodeState.LOCAL_INACTIVE;
-        error = "";
+        status.set(LocalNodeState.LOCAL_INACTIVE);
     }
 
     /**
@@ -238,12 +231,12 @@ public final class ClusterPart implements AutoCloseable {
     }
 
     public LocalNodeState state() {
-        return state;
+        return status.state();
     }
 
     /** Why this host cannot take part in its cluster; empty if there is no problem. */
     public String error() {
-        return error;
+        return status.error();
     }
 
     public Optional<Member> member() {
@@ -256,29 +249,10 @@ public final class ClusterPart implements AutoCloseable {
      * @throws ControlFailure in swarm's words while this node is not a manager
      */
     public Control control() {
-        awaitResumed();
-        Member current = member;
-        if (current == null) {
-            throw new ControlFailure(
-                    RpcCode.UNAVAILABLE,
-                    switch (state) {
-                        case LOCAL_PENDING -> SwarmMessages.PREPARING;
-                        case LOCAL_LOCKED -> SwarmMessages.LOCKED;
-                        case LOCAL_ERROR -> SwarmMessages.PREPARING + " Reason: " + error;
-                        default -> SwarmMessages.NO_SWARM;
-                    });
-        }
+        Member current = status.require(this::member);
         return current.manager()
                 .map(ManagerNode::control)
                 .orElseThrow(() -> new ControlFailure(RpcCode.UNAVAILABLE, noControl(current)));
-    }
-
-    private void awaitResumed() {
-        try {
-            var _ = resumed.await(RESUME_BOUND.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private static String noControl(Member member) {
