@@ -7,6 +7,9 @@ import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Keeps a component running for as long as this node is a manager. The component is updated every few seconds, and
@@ -34,15 +37,24 @@ final class ManagerPulse implements AutoCloseable {
     /** The empty states that a node follows while it is not a manager. */
     private final ClusterStates nothing = new ClusterStates();
 
-    private final Host host;
-    private final ClusterPart part;
+    private final LongSupplier nanoTime;
+    private final Supplier<Optional<ClusterStates>> manager;
     private final Life life;
     private final Thread thread;
 
     /** Does nothing before {@link #start}. */
     ManagerPulse(String name, Host host, ClusterPart part, Life life) {
-        this.host = host;
-        this.part = part;
+        this(
+                name,
+                host.sources().nanoTime(),
+                () -> part.member().flatMap(Member::manager).map(ManagerNode::states),
+                life);
+    }
+
+    /** @param manager the states of this node's manager; empty while it is not a manager */
+    ManagerPulse(String name, LongSupplier nanoTime, Supplier<Optional<ClusterStates>> manager, Life life) {
+        this.nanoTime = nanoTime;
+        this.manager = manager;
         this.life = life;
         this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
     }
@@ -64,7 +76,7 @@ final class ManagerPulse implements AutoCloseable {
     }
 
     private ClusterStates source() {
-        return part.member().flatMap(Member::manager).map(ManagerNode::states).orElse(nothing);
+        return manager.get().orElse(nothing);
     }
 
     private void follow(ClusterStates states) throws InterruptedException {
@@ -92,10 +104,8 @@ final class ManagerPulse implements AutoCloseable {
 
     /** Returns immediately when clients or the root may have changed. */
     private void awaitChange(ClusterStates.Subscription updates) throws InterruptedException {
-        long end = host.sources().nanoTime().getAsLong() + PULSE.toNanos();
-        for (long left = PULSE.toNanos();
-                left > 0;
-                left = end - host.sources().nanoTime().getAsLong()) {
+        long end = nanoTime.getAsLong() + PULSE.toNanos();
+        for (long left = PULSE.toNanos(); left > 0; left = end - nanoTime.getAsLong()) {
             var update = updates.await(Duration.ofNanos(left));
             if (update.filter(one -> one.touched().touches(Kind.KIND_CLUSTER)).isPresent()) {
                 return;

@@ -21,22 +21,26 @@ public record HostAddresses(SortedMap<String, List<String>> byInterface) {
 
     /** Interfaces that are up and neither loopback nor the overlay's own, with their IPv4 addresses. */
     public static HostAddresses observe(String ownPrefix) {
-        SortedMap<String, List<String>> found = new TreeMap<>();
         try {
-            for (NetworkInterface link : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                if (link.getName().startsWith(ownPrefix) || !leadsOutside(link)) {
-                    continue;
-                }
-                List<String> addresses = Collections.list(link.getInetAddresses()).stream()
-                        .filter(Inet4Address.class::isInstance)
-                        .map(InetAddress::getHostAddress)
-                        .toList();
-                if (!addresses.isEmpty()) {
-                    found.put(link.getName(), addresses);
-                }
-            }
+            return of(Collections.list(NetworkInterface.getNetworkInterfaces()), ownPrefix);
         } catch (SocketException e) {
             throw new IllegalStateException("cannot list this host's network interfaces: " + e.getMessage(), e);
+        }
+    }
+
+    static HostAddresses of(List<NetworkInterface> links, String ownPrefix) {
+        SortedMap<String, List<String>> found = new TreeMap<>();
+        for (NetworkInterface link : links) {
+            if (link.getName().startsWith(ownPrefix) || !leadsOutside(link)) {
+                continue;
+            }
+            List<String> addresses = Collections.list(link.getInetAddresses()).stream()
+                    .filter(Inet4Address.class::isInstance)
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+            if (!addresses.isEmpty()) {
+                found.put(link.getName(), addresses);
+            }
         }
         return new HostAddresses(Collections.unmodifiableSortedMap(found));
     }

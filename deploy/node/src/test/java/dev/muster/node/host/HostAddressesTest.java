@@ -1,8 +1,14 @@
 package dev.muster.node.host;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.muster.net.link.NetworkNamespace;
+import java.io.IOException;
+import java.net.NetworkInterface;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,6 +49,43 @@ class HostAddressesTest {
                         "--data-path-addr: 'eth7' is neither an IPv4 address nor the name of an interface");
         assertThatThrownBy(() -> of("eth0", "10.0.0.1,10.0.0.2").resolve("eth0", "--advertise-addr"))
                 .hasMessageContaining("more than one IPv4 address (10.0.0.1, 10.0.0.2)");
+    }
+
+    @Test
+    void leavesOutALinkThatIsDeletedAfterItWasListed() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "a network namespace needs root");
+
+        var addresses = NetworkNamespace.scratch(() -> {
+            try {
+                ip("""
+                    link add eth0 up type veth peer name peer0
+                    link set peer0 up
+                    address add 10.0.0.1/24 dev eth0
+                    link add gone up type bridge
+                    address add 10.0.1.1/24 dev gone
+                    """);
+                var links = Collections.list(NetworkInterface.getNetworkInterfaces());
+                assertThat(links).extracting(NetworkInterface::getName).contains("gone");
+                ip("link delete gone\n");
+                return HostAddresses.of(links, "mu-");
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+
+        assertThat(addresses).isEqualTo(ONE);
+    }
+
+    /** Runs in the network namespace of the calling thread. */
+    private static void ip(String commands) throws IOException, InterruptedException {
+        var ip = new ProcessBuilder("ip", "-batch", "-")
+                .redirectErrorStream(true)
+                .start();
+        try (var input = ip.outputWriter(UTF_8)) {
+            input.write(commands);
+        }
+        var output = new String(ip.getInputStream().readAllBytes(), UTF_8);
+        assertThat(ip.waitFor()).as(output).isZero();
     }
 
     @Test
