@@ -7,6 +7,7 @@ import dev.muster.life.Census.Container;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** What Muster says is true: tasks, update states, the lists of services and nodes, and the dashboard's headline. */
@@ -14,6 +15,12 @@ record Statements(TestCluster cluster, Model model, Census census) {
     private static final List<Service> SERVICES = List.copyOf(EnumSet.complementOf(EnumSet.of(Service.ALONE)));
     private static final Pattern HEADLINE = Pattern.compile("<h1>(.*?)</h1>");
     private static final String HEALTHY = "All services are healthy";
+
+    private static final Map<String, String> UPDATE_MARKS = Map.of(
+            "updating", " (updating)",
+            "paused", " (update paused)",
+            "rollback_started", " (rolling back)",
+            "rollback_paused", " (rollback paused)");
 
     private static final String OVERVIEW = """
         set -e
@@ -48,10 +55,11 @@ record Statements(TestCluster cluster, Model model, Census census) {
         List<String> services = new ArrayList<>();
         SERVICES.forEach(
                 service -> services.add(service + " " + census.of(service).size() + "/" + model.desired(service)
-                        + (reported.updateState(service).equals("paused") ? " (update paused)" : "")));
+                        + UPDATE_MARKS.getOrDefault(reported.updateState(service), "")));
         assertThat(cluster.type(model.manager(), "muster service ls --format '{{.Name}} {{.Replicas}}'")
                         .lines())
                 .as("service ls")
+                .map(line -> line.replace("update waiting", "updating").replace("rollback waiting", "rolling back"))
                 .containsExactlyInAnyOrderElementsOf(services);
         assertThat(cluster.type(model.manager(), "muster node ls --format '{{.Status}} {{.ManagerStatus}}'")
                         .lines())

@@ -94,6 +94,36 @@ class ServiceTest {
                 .isEqualTo("api=1/2 (update paused)\ndb=1/1\n");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        UPDATING                                                | ANY        | RUNNING PREPARING | 1/1 (updating)
+        UPDATING                                                | ANY        | RUNNING PENDING   | 1/1 (update waiting)
+        UPDATING message: "update in progress; it waits for db" | ANY        | RUNNING           | 1/1 (update waiting)
+        ROLLBACK_STARTED                                        | ANY        | FAILED PREPARING  | 0/1 (rolling back)
+        ROLLBACK_STARTED                                        | ANY        | RUNNING PENDING   | 1/1 (rollback waiting)
+        ROLLBACK_COMPLETED                                      | ANY        | FAILED RUNNING    | 1/1
+        UNKNOWN                                                 | NONE       | COMPLETE          | 0/1
+        UNKNOWN                                                 | NONE       | FAILED            | 0/1 (1 failed)
+        UNKNOWN                                                 | ON_FAILURE | FAILED READY      | 0/1 (1 failed)
+        UNKNOWN                                                 | ON_FAILURE | FAILED COMPLETE   | 0/1
+        PAUSED                                                  | NONE       | COMPLETE REJECTED | 0/1 (1 failed) (update paused)
+        """)
+    void lsMarksAServiceThatHasNotSettled(String update, String restart, String states, String replicas) {
+        String service =
+                "services { id: 'a' update_status { state: " + update + " } spec { task { restart { condition: "
+                        + restart + " } } } } counts { key: 'a' value { desired: 1 running: "
+                        + (states.contains("RUNNING") ? 1 : 0) + " } }";
+        daemon.on(ControlCalls.listServices(), message(service, ListServicesResponse.class));
+        var tasks = new StringBuilder();
+        int created = 0;
+        for (String state : states.split(" ", -1)) {
+            tasks.append("tasks { service_id: 'a' slot: 1 desired_state: TASK_RUNNING meta { created_at { seconds: "
+                    + ++created + " } } status { err: 'e' state: TASK_" + state + " } } ");
+        }
+        daemon.on(ControlCalls.listTasks(), message(tasks.toString(), ListTasksResponse.class));
+        assertThat(run("service ls --format {{.Replicas}}").out()).isEqualTo(replicas + "\n");
+    }
+
     private void tasks() {
         daemon.on(ControlCalls.getService(), message("service { id: \"sid\" }", GetServiceResponse.class));
         daemon.on(

@@ -47,20 +47,21 @@ public final class ServiceList {
             services.forEach(service -> invocation.print(Words.shortId(service.getId())));
             return;
         }
+        ServiceMarks marks = ServiceMarks.fetch(invocation, found);
         List<Row> rows = services.stream()
-                .map(service ->
-                        row(service, found.getCountsOrDefault(service.getId(), ServiceCounts.getDefaultInstance())))
+                .map(service -> row(
+                        service, found.getCountsOrDefault(service.getId(), ServiceCounts.getDefaultInstance()), marks))
                 .toList();
         LISTING.print(invocation.console(), ClientSettings.format(invocation, "servicesFormat"), rows);
     }
 
-    private static Row row(Service service, ServiceCounts counts) {
+    private static Row row(Service service, ServiceCounts counts, ServiceMarks marks) {
         var spec = service.getSpec();
         return Row.of(
                         "ID", Words.shortId(service.getId()),
                         "Name", spec.getAnnotations().getName(),
                         "Mode", Words.mode(spec),
-                        "Replicas", replicas(service, counts),
+                        "Replicas", replicas(service, counts) + marks.of(service),
                         "Image", Words.image(spec.getTask().getContainer().getImage()),
                         "Ports", Words.ports(service.getEndpoint().getPortsList()))
                 .withLabels(spec.getAnnotations().getLabelsMap());
@@ -78,17 +79,6 @@ public final class ServiceList {
             return running + " (" + counts.getCompleted() + "/" + total + " completed)";
         }
         long most = spec.getTask().getPlacement().getMaxReplicas();
-        return running
-                + (most > 0 && Replicas.isReplicated(spec) ? " (max " + most + " per node)" : "")
-                + paused(service);
-    }
-
-    /** Marks a paused update in the list: it needs a decision, so the user must not overlook it. */
-    private static String paused(Service service) {
-        return switch (service.getUpdateStatus().getState()) {
-            case PAUSED -> " (update paused)";
-            case ROLLBACK_PAUSED -> " (rollback paused)";
-            case UNKNOWN, UPDATING, COMPLETED, ROLLBACK_STARTED, ROLLBACK_COMPLETED, UNRECOGNIZED -> "";
-        };
+        return running + (most > 0 && Replicas.isReplicated(spec) ? " (max " + most + " per node)" : "");
     }
 }

@@ -1,0 +1,117 @@
+package dev.muster.cli.service;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.Filter;
+import dev.muster.api.ListServicesResponse;
+import dev.muster.api.ListTasksRequest;
+import dev.muster.api.RestartPolicy;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceCounts;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateStatus;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.transport.DaemonFailure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What a service's count of replicas does not show: an update that has not ended, and a migration that has failed.
+ *
+ * @param tasks by service id; only of the services whose marks depend on their tasks
+ */
+record ServiceMarks(Map<String, List<Task>> tasks) {
+
+    static ServiceMarks fetch(Invocation invocation, ListServicesResponse found) {
+        List<String> ids = found.getServicesList().stream()
+                .filter(service -> needsTasks(
+                        service, found.getCountsOrDefault(service.getId(), ServiceCounts.getDefaultInstance())))
+                .map(Service::getId)
+                .toList();
+        if (ids.isEmpty()) {
+            return new ServiceMarks(Map.of());
+        }
+        var request = ListTasksRequest.newBuilder()
+                .addFilters(Filter.newBuilder().setKey("service").addAllValues(ids))
+                .build();
+        try {
+            return new ServiceMarks(invocation.daemon().call(ControlCalls.listTasks(), request).getTasksList().stream()
+                    .collect(Collectors.groupingBy(Task::getServiceId)));
+        } catch (DaemonFailure failure) {
+            if (!failure.isNotFound()) {
+                throw failure;
+            }
+            // A service was removed after it was listed.
+            return new ServiceMarks(Map.of());
+        }
+    }
+
+    private static boolean needsTasks(Service service, ServiceCounts counts) {
+        var update = service.getUpdateStatus().getState();
+        return update == UpdateStatus.State.UPDATING
+                || update == UpdateStatus.State.ROLLBACK_STARTED
+                || (mayComplete(service)
+                        && (service.getSpec().hasGlobal() || counts.getRunning() < counts.getDesired()));
+    }
+
+    /** Whether a task may end for good. A job is left out: its count shows its completions. */
+    private static boolean mayComplete(Service service) {
+        var spec = service.getSpec();
+        return !spec.hasReplicatedJob()
+                && !spec.hasGlobalJob()
+                && spec.getTask().getRestart().getCondition() != RestartPolicy.Condition.ANY;
+    }
+
+    /** Such as {@code " (1 failed) (update paused)"}; empty if there is nothing to mark. */
+    String of(Service service) {
+        List<Task> own = tasks.getOrDefault(service.getId(), List.of());
+        long failed = mayComplete(service) ? failedSlots(own) : 0;
+        return (failed > 0 ? " (" + failed + " failed)" : "") + update(service.getUpdateStatus(), own);
+    }
+
+    private static String update(UpdateStatus status, List<Task> tasks) {
+        // While an update waits for another service, it creates no task.
+        boolean waits = status.getMessage().contains("; it waits for ")
+                || tasks.stream()
+                        .anyMatch(task -> isActiveIn(task, TaskState.TASK_PENDING)
+                                && !task.getStatus().getErr().isEmpty());
+        return switch (status.getState()) {
+            case UPDATING -> waits ? " (update waiting)" : " (updating)";
+            case ROLLBACK_STARTED -> waits ? " (rollback waiting)" : " (rolling back)";
+            case PAUSED -> " (update paused)";
+            case ROLLBACK_PAUSED -> " (rollback paused)";
+            case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED -> "";
+        };
+    }
+
+    private static long failedSlots(List<Task> tasks) {
+        return tasks.stream()
+                .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
+                .collect(Collectors.groupingBy(
+                        task -> task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot())))
+                .values()
+                .stream()
+                .filter(ServiceMarks::hasFailed)
+                .count();
+    }
+
+    /** Whether the last task that has ended in the slot has failed, and none runs. */
+    private static boolean hasFailed(List<Task> slot) {
+        return slot.stream().noneMatch(task -> isActiveIn(task, TaskState.TASK_RUNNING))
+                && slot.stream()
+                        .filter(TaskStates::ended)
+                        .max(Comparator.comparing(
+                                task -> Timestamps.instant(task.getMeta().getCreatedAt())))
+                        .map(task -> task.getStatus().getState())
+                        .filter(end -> end == TaskState.TASK_FAILED || end == TaskState.TASK_REJECTED)
+                        .isPresent();
+    }
+
+    private static boolean isActiveIn(Task task, TaskState state) {
+        return TaskStates.active(task) && task.getStatus().getState() == state;
+    }
+}
