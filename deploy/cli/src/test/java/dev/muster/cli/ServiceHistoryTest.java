@@ -52,4 +52,15 @@ class ServiceHistoryTest {
         assertThat(sent.getRollback()).isTrue();
         assertThat(sent.getToRevision()).isEqualTo(3);
     }
+
+    @Test
+    void aRollbackWithoutAPreviousSpecPointsToTheRevisions() {
+        daemon.refuse(
+                ControlCalls.updateService(), 400, "failed_precondition", "service s does not have a previous spec");
+
+        assertThat(Run.of(daemon, "service rollback web")).isEqualTo(new Run(1, "", """
+            Error response from daemon: service s does not have a previous spec
+            To return to an earlier revision: `muster service rollback --to REVISION web`. `muster service history web` lists them.
+            """));
+    }
 }

@@ -27,10 +27,11 @@ final class PausedUpdates {
     }
 
     /**
-     * Adds details that the update loop does not store: why the update is paused, its progress, and how to roll back.
+     * Adds details that the update loop does not store: why the update or rollback is paused, its progress, and what to do.
      */
     static Service explained(ClusterState state, Service service) {
-        if (service.getUpdateStatus().getState() != UpdateStatus.State.PAUSED) {
+        var update = service.getUpdateStatus().getState();
+        if (update != UpdateStatus.State.PAUSED && update != UpdateStatus.State.ROLLBACK_PAUSED) {
             return service;
         }
         var explained = service.toBuilder();
@@ -60,8 +61,12 @@ final class PausedUpdates {
                         && TaskStates.active(task)
                         && task.getStatus().getState() == TaskState.TASK_RUNNING)
                 .count();
+        boolean rollback = service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_PAUSED;
         return "; " + updated + " of " + Counts.of(state, service).getDesired() + " tasks of service " + name
-                + " run the new version"
-                + (service.hasPreviousSpec() ? ". To return to the previous version: service rollback " + name : "");
+                + (rollback ? " are rolled back" : " run the new version")
+                + (service.hasPreviousSpec() && !rollback
+                        ? ". To return to the previous version: service rollback " + name
+                        : ". To continue: service update " + name
+                                + ". To return to another revision: service rollback --to REVISION " + name);
     }
 }

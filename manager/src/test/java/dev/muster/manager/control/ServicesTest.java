@@ -146,6 +146,16 @@ class ServicesTest {
                         "update paused due to failure or early termination of task bad (no such file); 1 of 2 tasks of"
                                 + " service web run the new version. To return to the previous version: service"
                                 + " rollback web");
+
+        var rollback = stored("web").toBuilder();
+        rollback.getUpdateStatusBuilder()
+                .setState(UpdateStatus.State.ROLLBACK_PAUSED)
+                .setMessage("rollback paused");
+        assertThat(PausedUpdates.explained(fixture.state(), rollback.build())
+                        .getUpdateStatus()
+                        .getMessage())
+                .isEqualTo("rollback paused (no such file); 1 of 2 tasks of service web are rolled back. To continue:"
+                        + " service update web. To return to another revision: service rollback --to REVISION web");
     }
 
     private static Task task(Service service, String id, int slot, TaskState state) {

@@ -10,6 +10,7 @@ import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
+import dev.muster.cli.transport.DaemonFailure;
 import java.util.Set;
 
 /** {@code service update}, {@code service pause} and {@code service rollback}. */
@@ -80,7 +81,18 @@ final class ServiceUpdateCommand {
                                 ? invocation.arguments().number("to")
                                 : 0)
                 .build();
-        return finish(invocation, send(invocation, request));
+        try {
+            return finish(invocation, send(invocation, request));
+        } catch (DaemonFailure failure) {
+            if (!failure.words().endsWith("does not have a previous spec")) {
+                throw failure;
+            }
+            String name = invocation.arguments().first();
+            throw new DaemonFailure(
+                    failure.code(),
+                    failure.words() + "\nTo return to an earlier revision: `muster service rollback --to REVISION "
+                            + name + "`. `muster service history " + name + "` lists them.");
+        }
     }
 
     /** Sends the update, and returns the service's id. */
