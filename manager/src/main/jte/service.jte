@@ -17,7 +17,7 @@
 @endif
 @if(view.update().isPresent())
 <section class="part">
-  <header><h2>Update</h2><p>${view.update().get().since()}</p></header>
+  <header><h2>${view.update().get().noun().equals("rollback") ? "Rollback" : "Update"}</h2><p>${view.update().get().since()}</p></header>
   <div class="stack">
     @if(view.update().get().paused())<div class="diag"><i class="m warn"></i><p><b>${view.update().get().message()}</b></p></div>@endif
     <ol class="slots">

@@ -9,7 +9,7 @@
 @template.act(id = "back", path = "/do/rollback", title = "Go back to what " + name + " was before?", command = "muster service rollback " + name, button = "Roll back", fields = view.fields(), content = @`<p>To ${view.previous()}. The tasks are replaced by the rollback policy of the service.</p>`)
 @endif
 @if(view.update().isPresent() && view.update().get().paused())
-@template.act(id = "resume", path = "/do/resume", title = "Go on with the update of " + name + "?", command = "muster service update " + name, button = "Go on", fields = view.fields(), content = @`<p>${view.update().get().message()}</p>`)
+@template.act(id = "resume", path = "/do/resume", title = "Go on with the " + view.update().get().noun() + " of " + name + "?", command = "muster service update " + name, button = "Go on", fields = view.fields(), content = @`<p>${view.update().get().message()}</p>`)
 @endif
 @template.act(id = "remove", path = "/do/remove-service", title = "Remove " + name + " and stop its " + view.health().running() + " tasks?", command = "muster service rm " + name, button = "Remove", fields = view.fields(), content = @`<p>Its volumes stay.</p><label>Type its name <input name="name" autocomplete="off" required></label>`)
 @template.act(id = "change", path = "/do/change", title = "Change " + name, command = "muster service update {image?--image $} {replicas?--replicas $} {cpus?--limit-cpu $:--limit-cpu 0} {memory?--limit-memory $:--limit-memory 0} {env.*?--env-add $} {more?--env-add $} {drop.*?--env-rm $} " + name, button = "Change", fields = view.fields(), content = @`

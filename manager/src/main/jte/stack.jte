@@ -12,7 +12,7 @@
     <thead><tr><th>Name</th><th>State</th><th class="num">Run</th><th>Image</th><th>Ports</th></tr></thead>
     <tbody>
     @for(var row : view.services())
-      <tr><th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th><td class="wide"><i class="m ${row.health().mark().css()}"></i><span>@if(row.health().mark().isTrouble())${row.health().reason()}@elseif(row.health().updating())updating: ${row.progress()}@else${row.status()}@endif</span></td><td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td><td class="mono less">${row.image()}</td><td class="less">${row.ports()}</td></tr>
+      <tr><th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th><td class="wide"><i class="m ${row.health().mark().css()}"></i><span>@if(row.health().mark().isTrouble())${row.health().reason()}@elseif(row.health().updating())${row.health().status()}: ${row.progress()}@else${row.status()}@endif</span></td><td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td><td class="mono less">${row.image()}</td><td class="less">${row.ports()}</td></tr>
     @endfor
     </tbody>
   </table>

@@ -71,7 +71,9 @@ public record ServiceHealth(
             status = "in trouble";
         } else if (updating || starting || missing) {
             mark = Mark.RUN;
-            status = updating ? "updating" : job ? "in progress" : "starting";
+            status = updating
+                    ? (UpdateView.isRollback(service) ? "rolling back" : "updating")
+                    : job ? "in progress" : "starting";
         } else if (ended > 0 || desired == 0) {
             mark = Mark.OFF;
             status = ended == 0 ? "stopped" : running == 0 ? "finished" : "partly finished";

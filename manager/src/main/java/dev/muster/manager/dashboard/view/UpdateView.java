@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 /**
  * The progress of a service's update. Pure.
  *
+ * @param noun {@code update} or {@code rollback}
  * @param since when it began, and by whom
  * @param slots in order; not all of them if there are very many
  * @param progress in numbers
@@ -28,19 +29,36 @@ import java.util.regex.Pattern;
  * @param paused whether the update waits for a user
  */
 public record UpdateView(
-        String since, List<Slot> slots, String progress, String rule, String risk, boolean paused, String message) {
+        String noun,
+        String since,
+        List<Slot> slots,
+        String progress,
+        String rule,
+        String risk,
+        boolean paused,
+        String message) {
     private static final int MOST_SLOTS = 60;
+    private static final String ONE_MORE = " if one more slot fails.";
     private static final Pattern TASK = Pattern.compile("task ([0-9a-z]{25})");
     private static final UpdateConfig DEFAULT =
             UpdateConfig.newBuilder().setParallelism(1).build();
 
     public record Slot(String name, Mark mark, String word) {}
 
+    /** What the service's update is called. */
+    public static String noun(Service service) {
+        return isRollback(service) ? "rollback" : "update";
+    }
+
+    static boolean isRollback(Service service) {
+        var state = service.getUpdateStatus().getState();
+        return state == UpdateStatus.State.ROLLBACK_STARTED || state == UpdateStatus.State.ROLLBACK_PAUSED;
+    }
+
     /** Empty if none is under way. */
     static Optional<UpdateView> of(Moment moment, Service service) {
         UpdateStatus status = service.getUpdateStatus();
-        boolean back = status.getState() == UpdateStatus.State.ROLLBACK_STARTED
-                || status.getState() == UpdateStatus.State.ROLLBACK_PAUSED;
+        boolean back = isRollback(service);
         boolean paused = status.getState() == UpdateStatus.State.PAUSED
                 || status.getState() == UpdateStatus.State.ROLLBACK_PAUSED;
         if (!back && !paused && status.getState() != UpdateStatus.State.UPDATING) {
@@ -56,11 +74,12 @@ public record UpdateView(
                 : (spec.hasUpdate() ? spec.getUpdate() : DEFAULT);
         var age = new Age(Timestamps.instant(status.getStartedAt()), moment.now());
         return Optional.of(new UpdateView(
+                noun(service),
                 "since " + age.clock() + by(state, service),
                 slots.stream().limit(MOST_SLOTS).toList(),
                 progress(slots),
                 rule(config, slots.size(), back),
-                paused ? "" : risk(config, failed, slots.size()),
+                paused ? "" : risk(config, failed, slots.size(), back),
                 paused,
                 paused ? Words.sentence(message(state, status.getMessage())) : ""));
     }
@@ -145,12 +164,12 @@ public record UpdateView(
         return (long) Math.floor((double) config.getMaxFailureRatio() * slots);
     }
 
-    private static String risk(UpdateConfig config, long failed, int slots) {
+    private static String risk(UpdateConfig config, long failed, int slots, boolean back) {
         boolean last = failed > 0 && failed >= most(config, slots);
         return switch (config.getFailureAction()) {
             case CONTINUE, UNRECOGNIZED -> "";
-            case ROLLBACK -> last ? "The update rolls back if one more slot fails." : "";
-            case PAUSE -> last ? "The update pauses if one more slot fails." : "";
+            case ROLLBACK -> last ? (back ? "The rollback pauses" : "The update rolls back") + ONE_MORE : "";
+            case PAUSE -> last ? (back ? "The rollback pauses" : "The update pauses") + ONE_MORE : "";
         };
     }
 }

@@ -113,6 +113,17 @@ class HeadlineTest {
     }
 
     @Test
+    void aRollbackIsNotCalledAnUpdate() {
+        cluster.create(inStack(Specs.service("web")));
+        cluster.run(MINUTE);
+        cluster.update("web", spec -> Specs.image(spec, "second"));
+        cluster.run(MINUTE);
+        cluster.rollBack("web");
+        everyListSays("web is rolling back: 1 of 1 running.");
+        assertThat(web().update().orElseThrow().noun()).isEqualTo("rollback");
+    }
+
+    @Test
     void aNewServiceIsStarting() {
         cluster.agents().image("slow", new Behaviour.Hangs());
         cluster.create(inStack(Specs.image(Specs.replicated("web", 3), "slow")));
