@@ -1,5 +1,6 @@
 package dev.muster.manager.access;
 
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -8,6 +9,7 @@ import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.http.Exchange;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * @param start the start of the body, if the object's name is there
  */
 record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
-    /** A larger request, such as a big stack, is recorded without its name. */
+    /** A larger request, such as a big stack, may be recorded without its name. */
     private static final int MAX_BYTES = 64 * 1024;
 
     /** The routes of Docker's API whose object is named in the body. */
@@ -31,12 +33,16 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
             "POST /secrets/create",
             "POST /configs/create");
 
+    private static final String FORM = "POST /do/";
+    private static final int MAX_OBJECTS = 16;
     private static final Set<String> NAMES = Set.of("id", "name", "task");
     private static final Set<String> PARTS = Set.of("spec", "annotations", "order");
     private static final JsonMapper JSON = new JsonMapper();
 
     static AuditedRequest of(String route, Exchange exchange) throws IOException {
-        if (NAMED_IN_JSON.contains(route) || exchange.header("Content-Type").equals(Optional.of("application/proto"))) {
+        if (NAMED_IN_JSON.contains(route)
+                || route.startsWith(FORM)
+                || exchange.header("Content-Type").equals(Optional.of("application/proto"))) {
             byte[] start = exchange.body().readNBytes(MAX_BYTES);
             return new AuditedRequest(route, exchange.unread(start), Optional.of(start));
         }
@@ -48,6 +54,32 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
         return AuditText.shortened(message().flatMap(AuditedRequest::name).orElseGet(this::dockerObject));
     }
 
+    /** As {@link #object}, but a form of the dashboard may name several. */
+    List<String> objects() {
+        if (!route.startsWith(FORM)) {
+            return Stream.of(object()).filter(name -> !name.isEmpty()).toList();
+        }
+        String type = AuditedRoute.of(route).type();
+        Stream<String> names;
+        if (route.endsWith("-services")) {
+            // Words of the form ID:VERSION.
+            names = Stream.of(field("services").split("\\s+", -1)).map(word -> word.replaceFirst(":.*", ""));
+        } else {
+            names = Stream.of(field(
+                    switch (type) {
+                        case "user", "volume", "stack" -> type;
+                        case "service", "node", "network", "secret", "config" ->
+                            route.startsWith(FORM + "create-") ? "name" : "id";
+                        default -> "";
+                    }));
+        }
+        return names.map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .limit(MAX_OBJECTS)
+                .map(AuditText::shortened)
+                .toList();
+    }
+
     private String dockerObject() {
         for (var parameter : new String[] {"id", "name", "task", "user"}) {
             if (route.contains("{" + parameter)) {
@@ -57,7 +89,7 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
         return switch (route) {
             case "POST /images/create" -> image("fromImage");
             case "GET /images/get" -> String.join(" ", exchange.queryAll("names"));
-            default -> NAMED_IN_JSON.contains(route) ? nameInJson() : "";
+            default -> NAMED_IN_JSON.contains(route) ? field("Name") : "";
         };
     }
 
@@ -75,13 +107,18 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
                 .orElse("");
     }
 
-    private String nameInJson() {
-        try {
-            return JSON.readTree(start.orElseThrow()).properties().stream()
-                    .filter(field -> field.getKey().equalsIgnoreCase("Name"))
-                    .map(field -> field.getValue().asText(""))
-                    .findFirst()
-                    .orElse("");
+    /** A text of the body's JSON object; empty if there is none. The body may be cut off after it. */
+    private String field(String name) {
+        try (var json = JSON.createParser(start.orElseThrow())) {
+            json.nextToken();
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                json.nextToken();
+                if (name.equalsIgnoreCase(json.currentName())) {
+                    return json.getValueAsString("");
+                }
+                json.skipChildren();
+            }
+            return "";
         } catch (IOException _) {
             return "";
         }

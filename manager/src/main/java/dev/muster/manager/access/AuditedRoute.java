@@ -141,8 +141,21 @@ record AuditedRoute(String action, String type, Recorded recorded) {
         String type = TYPES.stream()
                 .filter(LetterCase.lower(action)::endsWith)
                 .findFirst()
-                .orElse("object");
+                .orElse(first.equals("do") ? formType(path.getLast()) : "object");
         return new AuditedRoute(action, type, recorded);
+    }
+
+    /** The type of the object of a dashboard's form whose name does not end with it. */
+    private static String formType(String form) {
+        return switch (form) {
+            case "scale", "restart", "rollback", "pause", "resume", "change", "reveal" -> "service";
+            case "restart-services", "remove-services" -> "service";
+            case "availability", "node-label", "node-unlabel", "node-role" -> "node";
+            case "invite", "user-role", "sign-out" -> "user";
+            case "preview", "deploy" -> "stack";
+            case "volume-size" -> "volume";
+            default -> "object";
+        };
     }
 
     private static String capitalized(String words) {

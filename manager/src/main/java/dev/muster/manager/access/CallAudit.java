@@ -145,14 +145,13 @@ public final class CallAudit {
             case 409 -> "failed: conflict";
             default -> "failed";
         };
-        String object = request.object();
         String type = AuditedRoute.of(request.route()).type();
-        writeLimited(entry(
-                        request,
-                        audit.get().flatMap(log -> log.nameOf(type, object)).orElse(object))
-                .setCategory(Category.FAILURE)
-                .setResult(result)
-                .build());
+        var entry = entry(request, "").setCategory(Category.FAILURE).setResult(result);
+        for (String object : request.objects()) {
+            String name = audit.get().flatMap(log -> log.nameOf(type, object)).orElse(object);
+            entry.addSubjects(AuditSubject.newBuilder().setType(type).setName(name));
+        }
+        writeLimited(entry.build());
     }
 
     private AuditEntry.Builder action(AuditedRequest request) {

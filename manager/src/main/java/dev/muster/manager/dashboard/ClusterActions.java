@@ -92,7 +92,7 @@ final class ClusterActions {
 
     private Done rotateRoot(Form form) {
         if (!form.text("name").strip().equals(REPLACE)) {
-            throw new HttpFailure(409, "What you typed is not “" + REPLACE + "”. Nothing was changed.");
+            throw new HttpFailure(400, "What you typed is not “" + REPLACE + "”. Nothing was changed.");
         }
         ClusterSpec.Builder spec = cluster().getCluster().getSpec().toBuilder()
                 .clearSigningCaCertificatePem()
@@ -106,7 +106,7 @@ final class ClusterActions {
     private Done settings(Form form) {
         ClusterSpec before = cluster().getCluster().getSpec();
         if (form.has("autolock") && !before.getAutolock()) {
-            throw new HttpFailure(409, "To lock the managers, run muster swarm update --autolock: it prints the key.");
+            throw new HttpFailure(400, "To lock the managers, run muster swarm update --autolock: it prints the key.");
         }
         ClusterSpec.Builder spec = before.toBuilder()
                 .setTaskHistoryLimit(integer(form, "history"))
@@ -120,6 +120,9 @@ final class ClusterActions {
                 .map(String::strip)
                 .filter(url -> !url.isEmpty())
                 .forEach(url -> spec.addExternalCas(authority(before, url)));
+        if (ClusterSettingsView.of(spec.build()).equals(ClusterSettingsView.of(before))) {
+            return Done.NO_CHANGE;
+        }
         Cluster after = update(form, UpdateClusterRequest.newBuilder().setSpec(spec));
 
         var back = new TreeMap<>(ClusterSettingsView.of(before).fields());

@@ -82,7 +82,7 @@ final class Deployment {
             throw new HttpFailure(409, "The file has changed since you looked at what it does. Look again first.");
         }
         if (!(parse(form) instanceof StackResult.Parsed parsed)) {
-            throw new HttpFailure(409, "The file has mistakes. Look at what it does first.");
+            throw new HttpFailure(400, "The file has mistakes. Look at what it does first.");
         }
         apply(request(form, parsed).setPlanId(previewed.substring(fingerprint.length())));
         return form.text("stack") + " is being deployed.";

@@ -71,7 +71,7 @@ record Form(Map<String, String> fields) {
     /** Refuses unless the user has typed the name of the object to be removed. */
     void confirms(String name) {
         if (!text("name").strip().equals(name)) {
-            throw new HttpFailure(409, "The name that you typed is not " + name + ". Nothing was removed.");
+            throw new HttpFailure(400, "The name that you typed is not " + name + ". Nothing was removed.");
         }
     }
 

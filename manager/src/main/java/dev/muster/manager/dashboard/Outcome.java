@@ -7,6 +7,9 @@ sealed interface Outcome {
 
     /** The action succeeded. {@code path} and {@code fields} undo it, and are empty if it cannot be undone. */
     record Done(String said, String back, String path, Map<String, String> fields) implements Outcome {
+        /** For a form that was sent untouched. */
+        static final Done NO_CHANGE = new Done("This changes nothing.");
+
         Done(String said) {
             this(said, "", "", Map.of());
         }

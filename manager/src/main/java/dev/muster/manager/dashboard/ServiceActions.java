@@ -14,6 +14,7 @@ import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JtevalueGenerated;
+import dev.muster.manager.dashboard.view.UpdateView;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -83,7 +84,11 @@ final class ServiceActions {
     private Done scale(Form form) {
         Service before = service(form);
         long replicas = form.number("replicas");
-        Service after = update(form, changed(form, before));
+        ServiceSpec spec = changed(form, before);
+        if (spec.equals(before.getSpec())) {
+            return Done.NO_CHANGE;
+        }
+        Service after = update(form, spec);
         long former = Replicas.of(before.getSpec());
         return new Done(
                 name(after) + " is to have " + replicas + (replicas == 1 ? " task." : " tasks."),
@@ -97,10 +102,9 @@ final class ServiceActions {
         ServiceSpec after = ServiceChange.of(form).apply(before.getSpec());
         if (after.equals(before.getSpec())) {
             form.saw(before.getSpecChangedAfter());
-            throw new HttpFailure(409, "This changes nothing.");
         }
         if (Replicas.of(after) == 0 && Replicas.of(before.getSpec()) > 0 && !form.has(STOP)) {
-            throw new HttpFailure(409, "0 tasks stop " + name(before) + ". Confirm that you want this.");
+            throw new HttpFailure(400, "0 tasks stop " + name(before) + ". Confirm that you want this.");
         }
         return after;
     }
@@ -135,7 +139,7 @@ final class ServiceActions {
                         PauseUpdateRequest.newBuilder().setId(form.text("id")).build())
                 .getService();
         return new Done(
-                "The update of " + name(paused) + " is paused.",
+                "The " + UpdateView.noun(paused) + " of " + name(paused) + " is paused.",
                 "Go on",
                 "/do/resume",
                 Map.of("id", paused.getId(), "version", version(paused)));
@@ -143,12 +147,16 @@ final class ServiceActions {
 
     /** A paused update resumes when the same spec is sent again. */
     private Done resume(Form form) {
-        return new Done("The update of " + name(update(form, service(form).getSpec())) + " goes on.");
+        Service paused = service(form);
+        return new Done("The " + UpdateView.noun(paused) + " of " + name(update(form, paused.getSpec())) + " goes on.");
     }
 
     private Done change(Form form) {
         Service before = service(form);
         ServiceSpec after = changed(form, before);
+        if (after.equals(before.getSpec())) {
+            return Done.NO_CHANGE;
+        }
         boolean otherImage = !after.getTask()
                 .getContainer()
                 .getImage()

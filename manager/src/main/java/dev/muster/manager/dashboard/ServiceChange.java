@@ -72,7 +72,7 @@ record ServiceChange(
                 .ifPresent(container::setImage);
         if (replicas.isPresent() && !Replicas.isReplicated(before)) {
             throw new HttpFailure(
-                    409,
+                    400,
                     before.getAnnotations().getName()
                             + " has no number of replicas: its mode says how many tasks it has");
         }

@@ -236,6 +236,7 @@ class ObjectActionsTest {
         form.putAll(
                 Map.of("heartbeat", "7s", "expiry", "720h", "interval", "5000", "snapshots", "1", "authorities", ""));
         var done = JSON.readTree(post("settings", form));
+        assertThat(post("settings", form)).contains("This changes nothing");
         assertThat(state().cluster().orElseThrow().getSpec().getTaskHistoryLimit())
                 .isEqualTo(9);
         assertThat(look("/health")).contains("value=\"720h0m0s\"");

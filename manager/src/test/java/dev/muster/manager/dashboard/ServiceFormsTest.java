@@ -3,6 +3,8 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.AuditEntry;
+import dev.muster.api.AuditText;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
@@ -12,8 +14,10 @@ import dev.muster.manager.dashboard.view.PlanView.Field;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.Timeline;
 import dev.muster.manager.usage.UsageView;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -54,8 +58,9 @@ class ServiceFormsTest {
 
     private String post(String action, Map<String, String> typed) {
         cluster.now = cluster.now.plusSeconds(5);
-        var fields = new HashMap<>(view().fields());
-        fields.putAll(typed);
+        // As in the editor, the name of a stack comes before its file.
+        var fields = new LinkedHashMap<>(view().fields());
+        fields.putAll(new TreeMap<>(typed).reversed());
         return Managers.ask(
                         manager,
                         "POST",
@@ -129,5 +134,45 @@ class ServiceFormsTest {
         post("change", Map.of("more", "LEVEL=debug"));
         post("restart", Map.of());
         assertThat(view().revisions().get(1).fields()).containsExactly(new Field("LEVEL", "not set", "set"));
+    }
+
+    private List<String> failures() {
+        return cluster.state().audit().values().stream()
+                .filter(entry -> entry.getCategory() == AuditEntry.Category.FAILURE)
+                .map(entry -> entry.getAction() + " " + AuditText.objects(entry) + " " + entry.getResult())
+                .toList();
+    }
+
+    @Test
+    void aRejectedFormIsRecordedWithItsObject() {
+        post("change", Map.of("memory", "much"));
+        post("scale", Map.of("replicas", "0"));
+        post("remove-service", Map.of("name", "typo"));
+        post("remove-services", Map.of("services", db().getId() + ":1 gone:2", "name", "typo"));
+        post("create-network", Map.of("name", "back", "subnet", "wide"));
+        post("deploy", Map.of("stack", "shop", "previewed", "", "file", "#".repeat(100_000)));
+        post("add-user", Map.of("user", "ann", "role", "king", "password", ""));
+        post("remove-volume", Map.of("volume", "notes", "name", "typo"));
+        post("rotate-root", Map.of("name", "typo"));
+        String invalid = " failed: invalid or not possible";
+        assertThat(failures())
+                .containsExactly(
+                        "Change service db" + invalid,
+                        "Scale service db" + invalid,
+                        "RemoveService service db" + invalid,
+                        "RemoveServices service db, service gone" + invalid,
+                        "CreateNetwork network back" + invalid,
+                        "Deploy stack shop failed: conflict",
+                        "AddUser user ann" + invalid,
+                        "RemoveVolume volume notes" + invalid,
+                        "RotateRoot " + invalid);
+    }
+
+    @Test
+    void anUntouchedFormIsNotRecorded() {
+        var before = cluster.state().audit();
+        assertThat(post("change", Map.of())).contains("This changes nothing");
+        assertThat(post("scale", Map.of("replicas", "1"))).contains("This changes nothing");
+        assertThat(cluster.state().audit()).isEqualTo(before);
     }
 }
