@@ -86,7 +86,10 @@ final class ManagerServer implements AutoCloseable {
             server.start();
         } catch (IOException e) {
             var cause = e.getCause() == null ? e : e.getCause();
-            throw ManagerFailure.forNow("cannot listen on " + text(listen) + ": " + cause.getMessage(), e);
+            throw ManagerFailure.forNow(
+                    "cannot listen on " + text(listen) + ": " + cause.getMessage()
+                            + ". Stop what uses the port (Docker's swarm?), or init or join with another --listen-addr",
+                    e);
         }
     }
 

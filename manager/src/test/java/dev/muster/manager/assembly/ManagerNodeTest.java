@@ -343,7 +343,7 @@ class ManagerNodeTest {
             assertThatThrownBy(() -> factory.resume(keys))
                     .isInstanceOfSatisfying(
                             ManagerFailure.class, e -> assertThat(e.temporary()).isTrue())
-                    .hasMessageContaining("cannot listen on")
+                    .hasMessageContainingAll("cannot listen on", "--listen-addr")
                     .hasMessageContaining(":" + config.listen().getPort());
         }
 
