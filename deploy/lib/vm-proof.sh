@@ -14,6 +14,12 @@ lib=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 image=busybox:1.36
 site=http://127.0.0.1:8080
 server='httpd -f -h /pages'
+# Prints the HTTP status of a ping on a socket. The machine has no curl.
+ping='import socket, sys
+daemon = socket.socket(socket.AF_UNIX)
+daemon.connect(sys.argv[1])
+daemon.sendall(b"GET /_ping HTTP/1.1\r\nHost: localhost\r\n\r\n")
+print(daemon.makefile().readline().split()[1])'
 
 # The daemon pulls from the registry on this machine.
 registry_start() {
@@ -74,6 +80,7 @@ goes_on() {
     [ "$now" = "$process" ] || fails "$1: another container runs: '$now', and '$process' before"
     [ "$(starts)" = "$begun" ] || fails "$1: the container began again"
     step "  $1: the same container goes on"
+    has "$1: the container's socket" 200 "python3 -c '$ping' /proc/\$(pgrep -xf '$server')/root/docker.sock"
 }
 
 install_package() {
@@ -88,6 +95,7 @@ END
     vm "printf 'swordfish' | muster secret create word - && muster network create --driver overlay --opt encrypted inside &&
         muster service create --quiet --name site --publish 8080:80 --network inside \
         --secret word --limit-memory 64M --limit-cpu 0.5 --limit-pids 50 --mount type=volume,source=pages,target=/pages \
+        --mount type=bind,source=/run/muster/docker.sock,target=/docker.sock \
         --health-cmd 'wget -q -O /pages/healthy http://127.0.0.1/starts' --health-interval 10s \
         $image sh -c 'echo started >>/pages/starts; exec $server'" >"$work/answer" 2>&1 ||
         fails "muster service create: $(tail -5 "$work/answer")"
