@@ -215,7 +215,12 @@ public final class ContainerdClient implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        try {
+            // The channel needs the event loop to end its calls, and logs an error if the loop has ended first.
+            channel.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         // Its threads end soon; nothing is left that could fail.
         var _ = eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
