@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Other firewalls of the host that drop the containers' packets. An accept rule in our tables cannot overrule them. If
  * the operator permits it, marked rules are added to them. Otherwise the log names them, with a remedy. The overlay
- * calls this class under its lock, except {@link #opened}.
+ * calls this class under its lock, except {@link #opened} and {@link #closed}.
  */
 final class ForeignFirewalls implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ForeignFirewalls.class.getName());
@@ -24,7 +24,7 @@ final class ForeignFirewalls implements AutoCloseable {
     private final OverlayConfig config;
     private final NetworkNamespace host;
     private final RulesetGeneration rules;
-    private List<PreflightFinding> known;
+    private volatile List<PreflightFinding> known;
     private List<Integer> tunnelPorts = List.of();
     private volatile List<String> opened = List.of();
 
@@ -53,7 +53,7 @@ final class ForeignFirewalls implements AutoCloseable {
             boolean opens = chain.drops() && mayOpen(config);
             if (accept(config, host, chain, opens ? matches(chain) : List.of()) && opens) {
                 open.add(chain.name());
-            } else if (chain.drops()) {
+            } else if (blocks(config, chain)) {
                 findings.add(finding(config, chain));
             }
         }
@@ -61,13 +61,18 @@ final class ForeignFirewalls implements AutoCloseable {
                 .filter(finding -> !known.contains(finding))
                 .forEach(finding ->
                         LOG.log(System.Logger.Level.WARNING, "{0} {1}", finding.problem(), finding.remedy()));
-        known = findings;
+        known = List.copyOf(findings);
         opened = List.copyOf(open);
     }
 
     /** The chains that have our rules. */
     List<String> opened() {
         return opened;
+    }
+
+    /** The chains that dropped our packets at the last check. */
+    List<PreflightFinding> closed() {
+        return known;
     }
 
     /** Takes our rules out of all chains. */
@@ -77,10 +82,9 @@ final class ForeignFirewalls implements AutoCloseable {
 
     /** Our own table decides what may pass our links. Each match is one that iptables can read too. */
     private List<String> matches(ForeignChain chain) {
-        var egress = "\"" + config.prefix() + "-egress\"";
         var ingress = "\"" + config.prefix() + "-ingress\"";
         if (chain.forwards()) {
-            return List.of("iifname " + egress, "oifname " + egress, "iifname " + ingress, "oifname " + ingress);
+            return forwarded(config);
         }
         return chain.name().startsWith("ip6 ") || config.underlayAddress().equals(OverlayConfig.ALONE)
                 ? List.of()
@@ -88,6 +92,18 @@ final class ForeignFirewalls implements AutoCloseable {
                                 Stream.of("iifname " + ingress),
                                 tunnelPorts.stream().map(port -> "udp dport " + port))
                         .toList();
+    }
+
+    private static List<String> forwarded(OverlayConfig config) {
+        return Stream.of("-egress", "-ingress")
+                .map(link -> "\"" + config.prefix() + link + "\"")
+                .flatMap(link -> Stream.of("iifname " + link, "oifname " + link))
+                .toList();
+    }
+
+    /** A chain that drops forwarded packets does no harm once the operator has added the rules for our links. */
+    private static boolean blocks(OverlayConfig config, ForeignChain chain) {
+        return chain.drops() && !(chain.forwards() && forwarded(config).stream().allMatch(chain::acceptsUnmarked));
     }
 
     private static boolean accept(
@@ -120,7 +136,7 @@ final class ForeignFirewalls implements AutoCloseable {
             return List.of();
         }
         return host.call(ForeignChain::list).stream()
-                .filter(ForeignChain::drops)
+                .filter(chain -> blocks(config, chain))
                 .map(chain -> finding(config, chain))
                 .toList();
     }
@@ -136,11 +152,12 @@ final class ForeignFirewalls implements AutoCloseable {
                 remedy + (mayOpen(config) ? "" : " Or start musterd with --open-firewall."));
     }
 
+    /** One rule for each link: iptables reads a rule with a set of links as "accept everything", and saves it so. */
     private static String byHand(OverlayConfig config, ForeignChain chain) {
-        var links = "{ \"" + config.prefix() + "-egress\", \"" + config.prefix() + "-ingress\" }";
         return chain.forwards()
-                ? "Let it accept the packets of Muster's links: nft insert rule " + chain.name() + " iifname " + links
-                        + " accept, and the same with oifname."
+                ? "Let it accept the packets of Muster's links: for link in " + config.prefix() + "-egress "
+                        + config.prefix() + "-ingress; do for way in iifname oifname; do nft insert rule "
+                        + chain.name() + " $way $link accept; done; done."
                 : "Let it accept UDP port " + config.vxlanPort() + " from the other hosts, and "
                         + Tunnels.ports(config.vxlanPort()) + " for encrypted networks.";
     }

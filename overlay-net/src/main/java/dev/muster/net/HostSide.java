@@ -141,6 +141,11 @@ final class HostSide implements AutoCloseable {
     }
 
     /** Callable from any thread. */
+    List<PreflightFinding> closedFirewalls() {
+        return firewalls.closed();
+    }
+
+    /** Callable from any thread. */
     Optional<NodeProblem> unservedPorts() {
         return unserved;
     }

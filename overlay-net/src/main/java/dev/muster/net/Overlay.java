@@ -172,6 +172,11 @@ public final class Overlay implements AutoCloseable {
                 .toList();
     }
 
+    /** The other firewalls that drop the containers' packets at the moment. Does not wait for the lock. */
+    public List<PreflightFinding> closedFirewalls() {
+        return host.closedFirewalls();
+    }
+
     /** The status for managers and users. Does not wait for the lock. */
     public NodeNetwork describe() {
         return tunnels.describe().toBuilder()

@@ -217,7 +217,7 @@ final class Preflight {
         findings.addAll(ForeignFirewalls.dropping(config, host));
         if (host.call(() -> legacyTables().contains("filter"))) {
             warning(
-                    "firewall",
+                    "iptables-legacy",
                     "iptables-legacy has a filter table, whose rules are not visible here.",
                     "Make sure that its FORWARD chain accepts what comes from and goes to " + config.prefix()
                             + "-egress and " + config.prefix() + "-ingress.");

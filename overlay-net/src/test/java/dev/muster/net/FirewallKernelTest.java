@@ -43,6 +43,25 @@ final class FirewallKernelTest {
     }
 
     @Test
+    void aLaterFirewallIsNamedUntilTheWarningsCommandOpensItForOurLinksOnly() {
+        try (var cluster = new ThreeHosts()) {
+            cluster.web("a", "web1", 11);
+            var host = cluster.hosts.get("c");
+            var overlay = cluster.overlays.get("c");
+            Lab.shell(host, "iptables -P FORWARD DROP");
+            overlay.look();
+            var remedy = overlay.closedFirewalls().getFirst().remedy();
+
+            Lab.shell(host, remedy.substring(remedy.indexOf(": ") + 2, remedy.indexOf(". Or")));
+            overlay.look();
+
+            assertThat(Traffic.ask(cluster.client, HOST, 80)).startsWith("web1");
+            assertThat(Lab.shell(host, "iptables -S")).doesNotContain("-A FORWARD -j ACCEPT");
+            assertThat(overlay.closedFirewalls()).isEmpty();
+        }
+    }
+
+    @Test
     void whatTheOperatorForbidsStaysForbidden() {
         try (var cluster = new ThreeHosts()) {
             cluster.web("a", "web1", 11);

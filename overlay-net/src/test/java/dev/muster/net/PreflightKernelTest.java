@@ -89,7 +89,7 @@ final class PreflightKernelTest {
         var findings = Overlay.preflight(config("10.88.0.1", "172.18.0.0/16"));
         assertThat(findings).hasSize(2);
         assertThat(findings.get(0).problem()).contains("inet firewall passing");
-        assertThat(findings.get(0).remedy()).contains("nft insert rule inet firewall passing iifname");
+        assertThat(findings.get(0).remedy()).contains("nft insert rule inet firewall passing ");
         assertThat(findings.get(1).remedy()).contains("UDP port 4789");
     }
 

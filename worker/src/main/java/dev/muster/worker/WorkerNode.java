@@ -39,6 +39,7 @@ import dev.muster.worker.runtime.containerd.SnapshotSizes;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.OverlayNetwork;
 import dev.muster.worker.task.SandboxNetwork;
+import dev.muster.worker.task.TaskNetworks;
 import dev.muster.worker.task.TaskRoster;
 import dev.muster.worker.usage.HostUsage;
 import dev.muster.worker.volume.NodeVolumes;
@@ -251,6 +252,10 @@ public final class WorkerNode implements AutoCloseable {
                 .build());
     }
 
+    public TaskNetworks networks() {
+        return services.networks();
+    }
+
     /** This node's containers as users know them. */
     public Containers containers() {
         return containers;
@@ -357,10 +362,7 @@ public final class WorkerNode implements AutoCloseable {
         }
     }
 
-    /**
-     * Shuts down the worker. Containers keep running with their networks, names and logs. DNS waits for the next
-     * process.
-     */
+    /** Containers keep running with their networks, names and logs. DNS waits for the next process. */
     @Override
     public synchronized void close() {
         housekeeping.close();

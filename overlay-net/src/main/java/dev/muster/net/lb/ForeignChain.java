@@ -117,7 +117,7 @@ public record ForeignChain(String name, boolean forwards, boolean dropsByPolicy,
     }
 
     /** The operator has written such a rule, or has saved and restored ours with iptables, which hides the mark. */
-    private boolean acceptsUnmarked(String match) {
+    public boolean acceptsUnmarked(String match) {
         var same = Pattern.compile(
                 Pattern.quote(match) + " +(xt match \"?comment\"? )?(counter packets \\d+ bytes \\d+ )?accept");
         return rules.stream()

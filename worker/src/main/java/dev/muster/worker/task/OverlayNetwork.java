@@ -5,6 +5,7 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.Overlay;
 import dev.muster.net.OverlayTables;
+import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.InterfaceAddress;
@@ -79,6 +80,11 @@ public record OverlayNetwork(Overlay overlay) implements SandboxNetwork {
     @Override
     public NodeNetwork describe() {
         return overlay.describe();
+    }
+
+    @Override
+    public List<PreflightFinding> closedFirewalls() {
+        return overlay.closedFirewalls();
     }
 
     @Override

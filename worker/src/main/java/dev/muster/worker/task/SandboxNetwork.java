@@ -4,6 +4,7 @@ import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayTables;
+import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.InterfaceAddress;
@@ -44,6 +45,9 @@ public interface SandboxNetwork extends AutoCloseable {
 
     /** What is not in force at the moment. The log has named each problem. */
     List<NodeProblem> problems();
+
+    /** The other firewalls that drop the containers' packets at the moment. */
+    List<PreflightFinding> closedFirewalls();
 
     /** The TCP or UDP ports on which a container listens for others; empty if that is unknown. */
     Optional<Set<Integer>> openPorts(String id, PortProtocol protocol);

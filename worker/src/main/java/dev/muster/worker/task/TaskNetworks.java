@@ -7,6 +7,7 @@ import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayTables;
+import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.InterfaceAddress;
@@ -301,6 +302,11 @@ public final class TaskNetworks {
     /** The network's description for managers and users. */
     public NodeNetwork describe() {
         return current().map(SandboxNetwork::describe).orElse(NodeNetwork.getDefaultInstance());
+    }
+
+    /** The other firewalls that drop the containers' packets at the moment; empty while the network is not open. */
+    public Optional<List<PreflightFinding>> closedFirewalls() {
+        return current().map(SandboxNetwork::closedFirewalls);
     }
 
     /** What the network cannot apply at the moment. */

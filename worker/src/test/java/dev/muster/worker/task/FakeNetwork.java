@@ -5,6 +5,7 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.OverlayException;
 import dev.muster.net.OverlayTables;
+import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.InterfaceAddress;
@@ -134,6 +135,11 @@ public final class FakeNetwork implements SandboxNetwork {
     @Override
     public NodeNetwork describe() {
         return NodeNetwork.getDefaultInstance();
+    }
+
+    @Override
+    public List<PreflightFinding> closedFirewalls() {
+        return List.of();
     }
 
     @Override

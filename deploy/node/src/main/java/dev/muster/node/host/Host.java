@@ -31,7 +31,7 @@ public final class Host implements AutoCloseable {
     private final TimeAndRandomness sources;
     private final PrometheusMeterRegistry meters;
     private final HostFacts facts;
-    private final List<String> warnings;
+    private final List<PreflightFinding> warnings;
     private final WorkerNode worker;
     private final String containerdVersion;
     private final RegistryDigests images;
@@ -43,7 +43,7 @@ public final class Host implements AutoCloseable {
             TimeAndRandomness sources,
             PrometheusMeterRegistry meters,
             HostFacts facts,
-            List<String> warnings,
+            List<PreflightFinding> warnings,
             WorkerNode worker) {
         this.options = options;
         this.config = workerConfig(options, build, facts);
@@ -67,7 +67,7 @@ public final class Host implements AutoCloseable {
     public static Host start(DaemonOptions options, BuildFacts build, TimeAndRandomness sources) {
         HostFacts facts = HostFacts.read();
         WorkerConfig config = workerConfig(options, build, facts);
-        List<String> warnings = preflight(config);
+        List<PreflightFinding> warnings = preflight(config);
         PrometheusMeterRegistry meters = new PrometheusMeterRegistry(
                 PrometheusConfig.DEFAULT, new PrometheusRegistry(), new MeterClock(sources));
         WorkerNode worker = WorkerNode.start(config, sources.split(), meters);
@@ -101,7 +101,7 @@ public final class Host implements AutoCloseable {
                         options.metricsPort()));
     }
 
-    private static List<String> preflight(WorkerConfig config) {
+    private static List<PreflightFinding> preflight(WorkerConfig config) {
         List<PreflightFinding> findings = HostCheck.of(config, System.getenv());
         List<String> fatal = findings.stream()
                 .filter(f -> f.severity() == PreflightFinding.Severity.FATAL)
@@ -111,7 +111,7 @@ public final class Host implements AutoCloseable {
             throw new IllegalStateException("this host cannot run containers:\n  " + String.join("\n  ", fatal));
         }
         findings.forEach(f -> LOG.log(System.Logger.Level.WARNING, "{0}", text(f)));
-        return findings.stream().map(Host::text).toList();
+        return findings;
     }
 
     private static String text(PreflightFinding finding) {
@@ -143,12 +143,11 @@ public final class Host implements AutoCloseable {
         return facts;
     }
 
-    /**
-     * Warnings, with remedies, about features that this host lacked at startup. Containers can run without these
-     * features.
-     */
+    /** Warnings, with remedies, about features that this host lacks. Containers can run without these features. */
     public List<String> warnings() {
-        return warnings;
+        return HostCheck.current(warnings, worker.networks().closedFirewalls()).stream()
+                .map(Host::text)
+                .toList();
     }
 
     public WorkerNode worker() {
