@@ -10,6 +10,7 @@ import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class ContainerdImages implements ImageService {
     private final String architecture;
     private final KnownImages known = new KnownImages();
     private final KeyedLocks pulls = new KeyedLocks();
+    private final PullWatch watch;
 
     /**
      * @param client closed with this object, like {@code registries}
@@ -61,6 +63,7 @@ public final class ContainerdImages implements ImageService {
         this.node = NodePlatform.ofThisMachine(architecture);
         this.intake = new ImageIntake(store, layers, node, registries.settings().downloads());
         this.architecture = architecture;
+        this.watch = new PullWatch(registries.nanos(), Duration.ofSeconds(5));
     }
 
     /** The collector that removes unused images. */
@@ -122,6 +125,15 @@ public final class ContainerdImages implements ImageService {
             // If the registry is down or no longer has the tag, use the local image.
             return withoutRegistry(ref).orElseThrow(() -> e);
         }
+        return watch.run(shortName(pinned), progress, watched -> findOrPull(pinned, registry, watched));
+    }
+
+    private static String shortName(ImageReference pinned) {
+        return pinned.familiarName() + "@" + pinned.reference();
+    }
+
+    private ImageHandle findOrPull(ImageReference pinned, RegistryRepository registry, PullProgress progress)
+            throws InterruptedException {
         try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
             Optional<ImageHandle> present = find(pinned);
             ImageHandle handle = present.isPresent() ? present.get() : pull(pinned, registry, false, progress);
@@ -215,12 +227,14 @@ public final class ContainerdImages implements ImageService {
         RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.PULL);
         ImageReference pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
         String name = ref.digest().isPresent() ? ref.name() + "@" + ref.digest().get() : ref.toString();
-        try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
-            Optional<String> before = records.digestOf(name);
-            ImageHandle handle = pull(pinned, registry, true, progress);
-            records.get(handle.name()).ifPresent(image -> records.hold(name, image.getTarget(), false));
-            return new PulledImage(handle.digest(), !before.equals(Optional.of(handle.digest())));
-        }
+        return watch.run(shortName(pinned), progress, watched -> {
+            try (var _ = pulls.lock(pinned.name() + "@" + pinned.reference())) {
+                Optional<String> before = records.digestOf(name);
+                ImageHandle handle = pull(pinned, registry, true, watched);
+                records.get(handle.name()).ifPresent(image -> records.hold(name, image.getTarget(), false));
+                return new PulledImage(handle.digest(), !before.equals(Optional.of(handle.digest())));
+            }
+        });
     }
 
     @Override

@@ -108,7 +108,12 @@ final class ImageIntake {
                     int index = fetched.getKey();
                     Descriptor layer = all.get(index);
                     if (index >= unpacked) {
-                        layers.unpack(layer, image.diffIds(), index, lease);
+                        progress.unpacks(1);
+                        try {
+                            layers.unpack(layer, image.diffIds(), index, lease);
+                        } finally {
+                            progress.unpacks(-1);
+                        }
                     }
                     progress.layer(layer.digest(), Phase.UNPACKED, layer.size(), layer.size());
                 }
@@ -120,7 +125,7 @@ final class ImageIntake {
         }
     }
 
-    private static RuntimeException asFailure(Throwable cause) {
+    static RuntimeException asFailure(Throwable cause) {
         return cause instanceof RuntimeException failure
                 ? failure
                 : new ImageFailure(Kind.LOCAL, "a download ended: " + cause, cause);
@@ -130,9 +135,11 @@ final class ImageIntake {
             throws IOException, InterruptedException {
         try (var _ = blobs.lock(layer.digest())) {
             downloads.acquire();
+            progress.downloads(1);
             try {
                 source.bring(layer, lease, progress);
             } finally {
+                progress.downloads(-1);
                 downloads.release();
             }
         }

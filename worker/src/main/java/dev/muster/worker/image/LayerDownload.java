@@ -30,7 +30,6 @@ final class LayerDownload {
     private final Descriptor layer;
     private final String lease;
     private final PullProgress progress;
-    private final AtomicLong done = new AtomicLong();
 
     LayerDownload(
             ContentStore store, RegistryRepository registry, Descriptor layer, String lease, PullProgress progress) {
@@ -87,15 +86,16 @@ final class LayerDownload {
 
     private void copy(ContentStore.Writer writer) throws IOException, InterruptedException {
         BlobStream stream = registry.blob(layer.digest(), writer.offset());
-        try (InputStream body = stream.body()) {
-            // A registry without range requests sends the blob from its beginning.
-            body.skipNBytes(writer.offset() - stream.offset());
-            done.set(writer.offset());
+        try (var body = new Body(stream.body())) {
             Thread guard = Thread.ofVirtual().name("stall-guard").start(() -> breakWhenStalled(body));
             try {
+                // A registry without range requests sends the blob from its beginning.
+                body.skipNBytes(writer.offset() - stream.offset());
                 writer.append(body, bytes -> {
-                    done.set(bytes);
-                    progress.layer(layer.digest(), Phase.DOWNLOADING, bytes, layer.size());
+                    // The bytes that are stored after a break may have arrived long before it.
+                    if (!body.broken) {
+                        progress.layer(layer.digest(), Phase.DOWNLOADING, bytes, layer.size());
+                    }
                 });
             } finally {
                 guard.interrupt();
@@ -104,14 +104,14 @@ final class LayerDownload {
     }
 
     /** The JDK's client has no timeout for bodies; closing the body ends a blocked read. */
-    private void breakWhenStalled(InputStream body) {
+    private void breakWhenStalled(Body body) {
         while (true) {
-            long before = done.get();
+            long before = body.received.get();
             LockSupport.parkNanos(STALL_LIMIT.toNanos());
             if (Thread.interrupted()) {
                 return;
             }
-            if (done.get() - before < STALL_BYTES) {
+            if (body.received.get() - before < STALL_BYTES) {
                 try {
                     body.close();
                 } catch (IOException e) {
@@ -119,6 +119,40 @@ final class LayerDownload {
                 }
                 return;
             }
+        }
+    }
+
+    /** Counts the bytes as they arrive, since the store reports only whole chunks. */
+    private static final class Body extends InputStream {
+        private final InputStream in;
+        private final AtomicLong received = new AtomicLong();
+        private boolean broken;
+
+        Body(InputStream in) {
+            this.in = in;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            try {
+                int count = in.read(into, offset, length);
+                received.addAndGet(Math.max(count, 0));
+                return count;
+            } catch (IOException e) {
+                broken = true;
+                throw e;
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
         }
     }
 }

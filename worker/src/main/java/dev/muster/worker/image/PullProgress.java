@@ -20,6 +20,12 @@ public interface PullProgress {
      */
     void layer(String layer, Phase phase, long doneBytes, long totalBytes);
 
+    /** Reports that a download begins (1) or has ended (-1). */
+    default void downloads(int change) {}
+
+    /** The same for the unpacking of a layer, which reports nothing in between. */
+    default void unpacks(int change) {}
+
     static PullProgress ignored() {
         return (layer, phase, doneBytes, totalBytes) -> {};
     }

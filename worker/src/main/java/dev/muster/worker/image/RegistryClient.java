@@ -27,6 +27,7 @@ public final class RegistryClient implements AutoCloseable {
     private final RegistryHosts hosts;
     private final Optional<ProxyVariables> proxies;
     private final RegistryPauses pauses;
+    private final LongSupplier nanos;
     private final LongConsumer waitNanos;
     private final Map<Connecting, HttpDialer> clients = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -43,6 +44,7 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     RegistryClient(RegistryHosts hosts, LongSupplier nanos, LongConsumer waitNanos, Map<String, String> environment) {
+        this.nanos = nanos;
         this.waitNanos = waitNanos;
         this.hosts = hosts;
         this.proxies = ProxyVariables.of(environment);
@@ -106,6 +108,10 @@ public final class RegistryClient implements AutoCloseable {
     public synchronized void close() {
         clients.values().forEach(HttpDialer::close);
         clients.clear();
+    }
+
+    LongSupplier nanos() {
+        return nanos;
     }
 
     RegistrySettings settings() {

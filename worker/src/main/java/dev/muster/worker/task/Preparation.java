@@ -12,6 +12,7 @@ import dev.muster.net.Sandbox;
 import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
+import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerNetwork;
 import dev.muster.worker.runtime.ContainerPlan;
@@ -42,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 final class Preparation {
     private static final String ETC = "/etc/";
 
-    /** A pull that gives up after so long without progress is not repeated: two of them would exceed five minutes. */
-    private static final Duration MAX_IDLE_PULL = Duration.ofMinutes(2);
+    /** A pull that gives up after so long without progress is not repeated: with the next one, five minutes could pass. */
+    private static final Duration MAX_IDLE_PULL = Duration.ofMinutes(1);
 
     /**
      * @param spec the spec with which the container was created, with its actual hostname
@@ -213,7 +214,11 @@ final class Preparation {
             throws InterruptedException {
         var progressNanos = new AtomicLong(nanoClock.getAsLong());
         try {
-            return images.ensure(reference, auth, (_, _, _, _) -> progressNanos.set(nanoClock.getAsLong()));
+            return images.ensure(reference, auth, (_, phase, _, _) -> {
+                if (phase == PullProgress.Phase.DOWNLOADING) {
+                    progressNanos.set(nanoClock.getAsLong());
+                }
+            });
         } catch (ImageFailure e) {
             var idle = Duration.ofNanos(nanoClock.getAsLong() - progressNanos.get());
             if (e.temporary() && idle.compareTo(MAX_IDLE_PULL) >= 0) {

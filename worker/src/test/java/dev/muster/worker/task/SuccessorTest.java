@@ -105,7 +105,7 @@ class SuccessorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, true", "230, false"})
+    @CsvSource({"30, true", "70, false"})
     void aPullThatFailsIsRepeatedUnlessItWasLongWithoutProgress(long seconds, boolean repeated) {
         lab.images.fail("slow:1", new ImageFailure(ImageFailure.Kind.UNREACHABLE, "the download broke"));
         var nanos = new AtomicLong();
