@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -13,6 +14,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -37,9 +39,8 @@ final class TlsConnection implements Connection {
     static TlsConnection connect(DaemonAddress.Remote address, Duration patience) throws IOException {
         var factory = TlsCredentials.context(address.tls()).getSocketFactory();
         Duration first = patience.compareTo(CONNECT_PATIENCE) < 0 ? patience : CONNECT_PATIENCE;
-        Socket plain = new Socket();
+        Socket plain = dial(address, first);
         try {
-            plain.connect(new InetSocketAddress(address.host(), address.port()), (int) first.toMillis());
             plain.setSoTimeout((int) first.toMillis());
             SSLSocket socket = (SSLSocket) factory.createSocket(plain, address.host(), address.port(), true);
             if (address.tls().verified()) {
@@ -53,6 +54,29 @@ final class TlsConnection implements Connection {
         } catch (IOException failure) {
             plain.close();
             throw explain(address, failure);
+        }
+    }
+
+    /** Connects to the first address of the host that answers. */
+    private static Socket dial(DaemonAddress.Remote address, Duration timeout) throws IOException {
+        try {
+            return dial(List.of(InetAddress.getAllByName(address.host())), address.port(), timeout);
+        } catch (IOException failure) {
+            throw explain(address, failure);
+        }
+    }
+
+    static Socket dial(List<InetAddress> hosts, int port, Duration timeout) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.connect(new InetSocketAddress(hosts.getFirst(), port), (int) timeout.toMillis());
+            return socket;
+        } catch (IOException failure) {
+            socket.close();
+            if (hosts.size() == 1) {
+                throw failure;
+            }
+            return dial(hosts.subList(1, hosts.size()), port, timeout);
         }
     }
 
