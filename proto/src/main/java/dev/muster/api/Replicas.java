@@ -21,6 +21,19 @@ public final class Replicas {
         return mode.hasReplicas() ? mode.getReplicas() : 1;
     }
 
+    /** Whether the specs are equal, if a missing number of replicas counts as 1. Clients send back the 1 that they read. */
+    public static boolean sameSpec(ServiceSpec one, ServiceSpec other) {
+        return explicit(one).equals(explicit(other));
+    }
+
+    private static ServiceSpec explicit(ServiceSpec spec) {
+        return isReplicated(spec)
+                ? spec.toBuilder()
+                        .setReplicated(ReplicatedMode.newBuilder().setReplicas(of(spec)))
+                        .build()
+                : spec;
+    }
+
     /** How many tasks of a job may run at the same time. */
     public static long maxConcurrent(ReplicatedJobMode job) {
         return job.hasMaxConcurrent() ? job.getMaxConcurrent() : 1;

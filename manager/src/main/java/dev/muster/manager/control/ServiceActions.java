@@ -2,6 +2,7 @@ package dev.muster.manager.control;
 
 import dev.muster.api.FieldChange;
 import dev.muster.api.Kind;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.StackAction;
 import dev.muster.manager.difference.Differences;
@@ -33,7 +34,7 @@ record ServiceActions(ClusterState state, Differences differences) {
     }
 
     private List<FieldChange> changes(Service before, Service after) {
-        return before.getSpec().equals(after.getSpec())
+        return Replicas.sameSpec(before.getSpec(), after.getSpec())
                 ? List.of(FieldChange.newBuilder()
                         .setField("update")
                         .setBefore("paused")

@@ -12,6 +12,7 @@ import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.PullOptions;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.RemoveServiceResponse;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.api.ServiceHistoryResponse;
@@ -112,7 +113,8 @@ public final class Services {
     static Service put(ClusterState state, ChangeSetBuilder changes, SpecChange change) {
         var recorded = ServiceHistory.recorded(state, changes, change);
         boolean repeated = state.service(change.service().getId())
-                .filter(stored -> stored.getSpec().equals(change.service().getSpec()))
+                .filter(stored ->
+                        Replicas.sameSpec(stored.getSpec(), change.service().getSpec()))
                 .isPresent();
         // The version of the whole state, not of the service: a client may have read an earlier service of the same
         // name.

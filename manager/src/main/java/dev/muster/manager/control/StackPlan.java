@@ -9,6 +9,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkSpec;
+import dev.muster.api.Replicas;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.Service;
@@ -274,7 +275,7 @@ final class StackPlan {
             next.clearEndpoint();
         }
         staying.put(stored.getId(), next.build());
-        if (wanted.equals(stored.getSpec()) && !paused(stored)) {
+        if (Replicas.sameSpec(wanted, stored.getSpec()) && !paused(stored)) {
             actions.add(told.of(StackAction.Action.UNCHANGED, stored));
             return;
         }

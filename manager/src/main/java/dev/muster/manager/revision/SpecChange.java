@@ -2,6 +2,7 @@ package dev.muster.manager.revision;
 
 import dev.muster.api.Ids;
 import dev.muster.api.JobStatus;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
@@ -71,9 +72,10 @@ public record SpecChange(Service service, Optional<ServiceRevision> revision) {
     public static SpecChange requested(
             Service stored, Supplier<Collection<Task>> tasks, ServiceSpec spec, Instant now) {
         var change = updated(stored, spec, now);
-        boolean skipped =
-                stored.hasPreviousSpec() && !spec.equals(stored.getPreviousSpec()) && hasFailed(stored, tasks);
-        if (!skipped && !spec.equals(stored.getSpec())) {
+        boolean skipped = stored.hasPreviousSpec()
+                && !Replicas.sameSpec(spec, stored.getPreviousSpec())
+                && hasFailed(stored, tasks);
+        if (!skipped && !Replicas.sameSpec(spec, stored.getSpec())) {
             return change;
         }
         var kept = change.service().toBuilder().setPreviousRevision(stored.getPreviousRevision());

@@ -72,6 +72,15 @@ class SpecChangeTest {
     }
 
     @Test
+    void aClientThatSendsBackTheDefaultNumberOfReplicasChangesNothing() {
+        var implicit = change(ServiceSpec.Builder::clearMode);
+        var stored = SpecChange.updated(created(), implicit, NOW).service();
+        var sentBack = SpecChange.requested(
+                stored, List::of, Specs.replicated("web", 1).build(), NOW);
+        assertThat(sentBack.service().getPreviousSpec()).isEqualTo(V1);
+    }
+
+    @Test
     void aNumberNeverReturnsWithOtherContent() {
         var second = SpecChange.updated(created(), change(spec -> Specs.image(spec, "v2")), NOW)
                 .service();
