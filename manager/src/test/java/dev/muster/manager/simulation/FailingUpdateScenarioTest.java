@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Updates that fail, and the failure actions: pause, continue, roll back. */
@@ -219,14 +220,43 @@ class FailingUpdateScenarioTest {
         web.create(2, Specs.update(1, Duration.ZERO).setFailureAction(UpdateConfig.FailureAction.CONTINUE));
         cluster.update("web", spec -> Specs.image(spec, "bad"));
         cluster.run(Duration.ofSeconds(30));
+        assertThat(web.images()).isEmpty();
+        assertThat(cluster.service("web").getUpdateStatus().getMessage())
+                .isEqualTo("update in progress; it waits for a task of this version to run");
+        cluster.agents().image("bad", new ToyAgents.Behaviour.Runs());
+        cluster.run(Web.LONG);
         assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
         assertThat(cluster.service("web").getUpdateStatus().getMessage())
                 .isEqualTo("update completed; 2 tasks have failed");
-        assertThat(web.images()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STOP_FIRST,CONTINUE,0", "START_FIRST,CONTINUE,0", "STOP_FIRST,PAUSE,1", "START_FIRST,ROLLBACK,1"})
+    void theOldVersionStaysWhileAllowedFailuresAreAllThatAnUpdateHas(
+            UpdateConfig.Order order, UpdateConfig.FailureAction action, float ratio) {
+        cluster.agents().image("rejected", new ToyAgents.Behaviour.IsRejected());
+        web.create(
+                2,
+                Specs.update(1, Duration.ZERO)
+                        .setOrder(order)
+                        .setFailureAction(action)
+                        .setMaxFailureRatio(ratio));
+        cluster.update("web", spec -> Specs.image(spec, "rejected"));
+        cluster.run(Duration.ofMinutes(1));
+        assertThat(web.status()).isEqualTo(UpdateStatus.State.UPDATING);
+        cluster.crash(web.running().getFirst());
+        cluster.run(Duration.ofMinutes(1));
+        assertThat(web.images()).containsExactly("v1", "v1");
+        assertThat(web.status()).isEqualTo(UpdateStatus.State.UPDATING);
+
+        cluster.agents().image("rejected", new ToyAgents.Behaviour.Runs());
+        cluster.run(Web.LONG);
+        assertThat(web.images()).containsExactly("rejected", "rejected");
+        assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
     }
 
     @Test
-    void theOldTaskGoesOnceTheNewOneRunsThoughTheUpdateIsOver() {
+    void theOldTaskGoesOnceTheNewOneRunsThoughItsFirstTaskHasFailed() {
         web.create(
                 1,
                 Specs.update(1, Duration.ZERO)
@@ -234,7 +264,6 @@ class FailingUpdateScenarioTest {
                         .setFailureAction(UpdateConfig.FailureAction.CONTINUE));
         cluster.update("web", spec -> Specs.image(spec, "bad"));
         cluster.run(Duration.ofSeconds(4));
-        assertThat(web.status()).isEqualTo(UpdateStatus.State.COMPLETED);
         assertThat(web.images()).containsExactly("v1");
         cluster.agents().image("bad", new ToyAgents.Behaviour.Runs());
         cluster.run(Duration.ofMinutes(1));

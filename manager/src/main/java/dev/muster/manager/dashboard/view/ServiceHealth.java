@@ -137,6 +137,7 @@ public record ServiceHealth(
                 .or(() -> waiting(of(slots, Kind.WAITING).toList()))
                 .or(() -> paused(state, service))
                 .or(() -> stalled(state, service, slots))
+                .or(() -> outdated(state, service, slots))
                 .or(() -> warning(slots))
                 .or(() -> nodeProblem(state, slots));
     }
@@ -169,6 +170,18 @@ public record ServiceHealth(
                 .map(next -> new Trouble(
                         Timestamps.instant(next.getMeta().getCreatedAt()),
                         "a new task waits: " + Words.obstacle(next.getStatus().getErr())));
+    }
+
+    /** A task of an earlier revision runs on because those that are to replace it fail, which the update allows. */
+    private static Optional<Trouble> outdated(ClusterState state, Service service, List<SlotHealth> slots) {
+        return of(slots, Kind.RUNNING)
+                .filter(slot -> SlotTasks.isDirty(state, service, slot.task()))
+                .flatMap(slot -> SlotTasks.around(state, service, slot.task()).tasks().stream())
+                .filter(next -> next.getRevision() == service.getRevision() && Endings.isFailure(state, next))
+                .findFirst()
+                .map(next -> new Trouble(
+                        Timestamps.instant(service.getUpdateStatus().getStartedAt()),
+                        "a new task fails: " + Words.failure(next.getStatus().getErr())));
     }
 
     /** A warning from a running task, for example that its log server is unreachable. */

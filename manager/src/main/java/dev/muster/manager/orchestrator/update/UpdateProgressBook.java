@@ -85,15 +85,24 @@ final class UpdateProgressBook {
     }
 
     /** Whether the slot is under way, was done a moment ago, or failed: it is not to be begun again. */
-    boolean has(Slot slot, Instant now) {
-        var progress = begun.get(slot);
+    boolean has(SlotTasks slot, Instant now) {
+        var progress = begun.get(slot.slot());
         if (progress == null) {
             return false;
         }
         return switch (progress.stage()) {
-            case WAITING, FAILED -> true;
+            case WAITING -> true;
+            case FAILED -> !isOldVersionBack(slot, progress.taskId());
             case RAN, LEFT -> now.isBefore(progress.since().plus(settings.longestWatch()));
         };
+    }
+
+    /** Whether the old task was restarted after this failure. That has ended the restarts of the new version. */
+    private boolean isOldVersionBack(SlotTasks slot, String failedTaskId) {
+        return slot.living().stream().noneMatch(task -> task.getRevision() == stored.getRevision())
+                && slot.tasks().stream()
+                        .dropWhile(task -> !task.getId().equals(failedTaskId))
+                        .anyMatch(TaskStates::up);
     }
 
     Map<Slot, SlotProgress> bySlot() {

@@ -32,10 +32,10 @@ import java.util.random.RandomGenerator;
  * many at a time as its parallelism; a slot is done when its new task runs or has ended, and its place is free again
  * after the delay. A task that fails before it runs, or soon after, counts as a failure; too many failures pause the
  * update or roll it back. A task that cannot be placed is waited for without limit: the update is complete only
- * when each slot has a running task of the new version, or a failure that the settings allow.
- * Running tasks stay as long as the
- * service waits for another service, which the status names. The service itself is written when the update begins and
- * when it ends, so that users can change it in between. Used once, one thread.
+ * when each slot has a running task of the new version, or a failure that the settings allow. They never allow that
+ * all tasks fail before they run. Running tasks stay as long as the service waits for another service, which the status
+ * names. The service itself is written when the update begins and when it ends, so that users can change it in between.
+ * Used once, one thread.
  */
 final class UpdateRun {
     static final String ORIGIN = "update";
@@ -111,12 +111,28 @@ final class UpdateRun {
         }
         var obstacle = dirty.isEmpty() ? Optional.<String>empty() : Dependencies.obstacle(state, service);
         boolean more = beginSlots(book, dirty, obstacle.isPresent());
+        var awaited = more ? obstacle : Optional.<String>empty();
         if (!more && isDone(book, slots)) {
-            return complete(book);
+            if (!hasOnlyFailed(book, slots)) {
+                return complete(book);
+            }
+            awaited = Optional.of("waits for a task of this version to run");
         }
         book.nextRetry(now).ifPresent(retry -> decision = decision.orWakeAt(retry));
-        var status = waiting(service.getUpdateStatus(), more ? obstacle : Optional.empty());
+        var status = waiting(service.getUpdateStatus(), awaited);
         return status.equals(service.getUpdateStatus()) ? decided() : write(status, service.getUpdateProgress());
+    }
+
+    /** Whether no task of the update has run, and the service goes on with old tasks or with further attempts. */
+    private boolean hasOnlyFailed(UpdateProgressBook book, Map<Slot, SlotTasks> slots) {
+        return book.failedSlots() > 0
+                && book.bySlot().values().stream()
+                        .noneMatch(progress -> progress.mark().hasRanAt())
+                && slots.values().stream().anyMatch(SlotTasks::isAlive)
+                && slots.values().stream()
+                        .noneMatch(slot -> slot.upToDate(state, service)
+                                .filter(TaskStates::up)
+                                .isPresent());
     }
 
     /** Whether no slot has to be waited for any more. Begins to watch the slots that are not known to work. */
@@ -199,7 +215,7 @@ final class UpdateRun {
     /** Outdated slots that are still to be begun, first those in which nothing runs: nobody misses their tasks. */
     private List<SlotTasks> open(UpdateProgressBook book, List<SlotTasks> dirty) {
         return dirty.stream()
-                .filter(slot -> !book.has(slot.slot(), now))
+                .filter(slot -> !book.has(slot, now))
                 .sorted(Comparator.comparing(slot -> slot.furthest().isPresent()))
                 .toList();
     }

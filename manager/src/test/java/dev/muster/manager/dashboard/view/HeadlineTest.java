@@ -9,8 +9,10 @@ import dev.muster.api.Reachability;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskState;
+import dev.muster.api.UpdateConfig;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents;
 import dev.muster.manager.simulation.ToyAgents.Behaviour;
 import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
@@ -66,6 +68,18 @@ class HeadlineTest {
         cluster.run(MINUTE);
         assertThat(overview().say().mark()).isEqualTo(Mark.WARN);
         assertThat(web().health().reason()).startsWith("A new task waits: ").contains("node.labels.no");
+    }
+
+    @Test
+    void anUpdateThatContinuesPastFailuresIsAProblemAlthoughTheOldTaskRuns() {
+        cluster.agents().image("bad", new ToyAgents.Behaviour.IsRejected());
+        cluster.create(Specs.service("web")
+                .setUpdate(Specs.update(1, Duration.ZERO).setFailureAction(UpdateConfig.FailureAction.CONTINUE)));
+        cluster.run(MINUTE);
+        cluster.update("web", spec -> Specs.image(spec, "bad"));
+        cluster.run(MINUTE);
+        assertThat(overview().say().mark()).isEqualTo(Mark.WARN);
+        assertThat(web().health().reason()).startsWith("A new task fails: ");
     }
 
     @ParameterizedTest

@@ -55,15 +55,11 @@ class UpdateProgressBookTest {
                 .put(stopped.build())
                 .put(failed)
                 .build();
-        var slot = Slot.replica("web", 1);
+        var slot = SlotTasks.of(Slot.replica("web", 1), List.of(stopped.build(), failed));
         var now = START.plusSeconds(60);
 
         var book = UpdateProgressBook.read(
-                state,
-                service.build(),
-                Map.of(slot, SlotTasks.of(slot, List.of(stopped.build(), failed))),
-                UpdateSettings.of(service.build(), false),
-                now);
+                state, service.build(), Map.of(slot.slot(), slot), UpdateSettings.of(service.build(), false), now);
 
         assertThat(book.failures()).containsExactly("t2");
         assertThat(book.has(slot, now)).as("not to be begun again").isTrue();
