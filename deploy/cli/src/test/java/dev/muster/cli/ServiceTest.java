@@ -124,6 +124,21 @@ class ServiceTest {
         assertThat(run("service ls --format {{.Replicas}}").out()).isEqualTo(replicas + "\n");
     }
 
+    @Test
+    void lsMarksTheOldTasksThatACompletedUpdateHasLeft() {
+        daemon.on(ControlCalls.listServices(), message("""
+            services { id: 'a' revision: 2
+              update_status { state: COMPLETED completed_at {} message: 'update completed; 1 task has failed' } }
+            counts { key: 'a' value { desired: 2 running: 2 } }
+            """, ListServicesResponse.class));
+        daemon.on(ControlCalls.listTasks(), message("""
+            tasks { service_id: 'a' slot: 1 revision: 2 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }
+            tasks { service_id: 'a' slot: 2 revision: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }
+            tasks { service_id: 'a' slot: 2 revision: 2 desired_state: TASK_SHUTDOWN status { state: TASK_REJECTED } }
+            """, ListTasksResponse.class));
+        assertThat(run("service ls --format {{.Replicas}}").out()).isEqualTo("2/2 (1 not updated)\n");
+    }
+
     private void tasks() {
         daemon.on(ControlCalls.getService(), message("service { id: \"sid\" }", GetServiceResponse.class));
         daemon.on(

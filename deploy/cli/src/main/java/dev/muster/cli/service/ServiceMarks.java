@@ -17,10 +17,12 @@ import dev.muster.cli.transport.DaemonFailure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What a service's count of replicas does not show: an update that has not ended, and a migration that has failed.
+ * What a service's count of replicas does not show: an update that has not ended or has left old tasks, and a
+ * migration that has failed.
  *
  * @param tasks by service id; only of the services whose marks depend on their tasks
  */
@@ -54,8 +56,14 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         var update = service.getUpdateStatus().getState();
         return update == UpdateStatus.State.UPDATING
                 || update == UpdateStatus.State.ROLLBACK_STARTED
+                || endedWithFailures(service)
                 || (mayComplete(service)
                         && (service.getSpec().hasGlobal() || counts.getRunning() < counts.getDesired()));
+    }
+
+    private static boolean endedWithFailures(Service service) {
+        return service.getUpdateStatus().hasCompletedAt()
+                && service.getUpdateStatus().getMessage().endsWith(" failed");
     }
 
     /** Whether a task may end for good. A job is left out: its count shows its completions. */
@@ -69,8 +77,10 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
     /** Such as {@code " (1 failed) (update paused)"}; empty if there is nothing to mark. */
     String of(Service service) {
         List<Task> own = tasks.getOrDefault(service.getId(), List.of());
-        long failed = mayComplete(service) ? failedSlots(own) : 0;
-        return (failed > 0 ? " (" + failed + " failed)" : "") + update(service.getUpdateStatus(), own);
+        String failed = mayComplete(service) ? count(own, ServiceMarks::hasFailed, "failed") : "";
+        String outdated =
+                endedWithFailures(service) ? count(own, slot -> isOutdated(service, slot), "not updated") : "";
+        return failed + outdated + update(service.getUpdateStatus(), own);
     }
 
     private static String update(UpdateStatus status, List<Task> tasks) {
@@ -88,15 +98,24 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         };
     }
 
-    private static long failedSlots(List<Task> tasks) {
-        return tasks.stream()
+    private static String count(List<Task> tasks, Predicate<List<Task>> slots, String what) {
+        long count = tasks.stream()
                 .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
                 .collect(Collectors.groupingBy(
                         task -> task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot())))
                 .values()
                 .stream()
-                .filter(ServiceMarks::hasFailed)
+                .filter(slots)
                 .count();
+        return count > 0 ? " (" + count + " " + what + ")" : "";
+    }
+
+    /** Whether an old task runs, although the update has tried to replace it. */
+    private static boolean isOutdated(Service service, List<Task> slot) {
+        return slot.stream().anyMatch(task -> task.getRevision() == service.getRevision())
+                && slot.stream()
+                        .anyMatch(task -> task.getRevision() != service.getRevision()
+                                && isActiveIn(task, TaskState.TASK_RUNNING));
     }
 
     /** Whether the last task that has ended in the slot has failed, and none runs. */
