@@ -5,6 +5,7 @@ import dev.muster.api.PayloadUsers;
 import dev.muster.api.Service;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -12,13 +13,19 @@ import java.util.TreeSet;
 final class PayloadUse {
     private PayloadUse() {}
 
-    /** For lists: the services that use it now, and those that would use it after a rollback. */
+    /**
+     * For lists: the services that use it now, and those that would use it after a rollback. A service that uses an
+     * earlier version is listed as {@code web (version 1)}.
+     */
     static PayloadUsers users(ClusterState state, ObjectKey key) {
         var now = new TreeSet<String>();
-        for (var service : state.servicesUsing(key).values()) {
-            if (!service.getPendingDelete()) {
-                now.add(name(service));
-            }
+        addUsers(state, key, Set.of(), now);
+        var shown = new TreeSet<>(now);
+        for (var earlier : earlierVersions(state, key)) {
+            var users = new TreeSet<String>();
+            addUsers(state, earlier.key(), Set.of(), users);
+            users.forEach(name -> shown.add(name + " (version " + earlier.version() + ")"));
+            now.addAll(users);
         }
         var former = new TreeSet<String>();
         for (var revision : state.revisionsUsing(key).values()) {
@@ -30,9 +37,20 @@ final class PayloadUse {
                     .ifPresent(former::add);
         }
         return PayloadUsers.newBuilder()
-                .addAllServices(now)
+                .addAllServices(shown)
                 .addAllFormer(former)
                 .build();
+    }
+
+    /** Empty if the key is itself that of an earlier version. */
+    private static List<Payload> earlierVersions(ClusterState state, ObjectKey key) {
+        var name = new Payload(state.object(key).orElseThrow()).annotations().getName();
+        return Names.isEarlierVersion(name)
+                ? List.of()
+                : state.earlierVersions(key.kind(), name).stream()
+                        .map(id -> new Payload(
+                                state.object(new ObjectKey(key.kind(), id)).orElseThrow()))
+                        .toList();
     }
 
     /**

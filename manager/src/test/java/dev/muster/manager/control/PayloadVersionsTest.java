@@ -215,6 +215,23 @@ class PayloadVersionsTest {
     }
 
     @Test
+    void aServiceThatIsBackOnAnEarlierVersionIsListedWithThatVersion() {
+        fixture.config("conf");
+        fixture.service(user("a", "conf"));
+        update("conf", "2");
+        rollBack("a");
+
+        var all = control.configs()
+                .list(ListConfigsRequest.newBuilder().setEarlier(true).build());
+
+        assertThat(all.getUsersOrThrow(config("conf").getId()))
+                .isEqualTo(
+                        PayloadUsers.newBuilder().addServices("a (version 1)").build());
+        assertThat(all.getUsersOrThrow(config("conf@1").getId()))
+                .isEqualTo(PayloadUsers.newBuilder().addServices("a").build());
+    }
+
+    @Test
     void whatIsUsedInAnyVersionStaysAndNumbersDoNotComeAgain() {
         fixture.config("conf");
         fixture.service(user("a", "conf"));
