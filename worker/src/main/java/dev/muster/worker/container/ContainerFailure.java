@@ -33,6 +33,10 @@ public final class ContainerFailure extends RuntimeException {
         return new ContainerFailure(Kind.CONFLICT, message);
     }
 
+    static ContainerFailure notRunning(TaskContainer container) {
+        return conflict("container " + container.id() + " is not running");
+    }
+
     public Kind kind() {
         return kind;
     }

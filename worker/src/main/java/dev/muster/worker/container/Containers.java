@@ -140,7 +140,7 @@ public final class Containers {
         }
         var running = running(found.id());
         if (running.pid() == 0) {
-            throw notRunning(running);
+            throw ContainerFailure.notRunning(running);
         }
         work.with(running, running.pid());
     }
@@ -303,13 +303,13 @@ public final class Containers {
     public TaskContainer running(String reference) {
         var found = get(reference);
         if (!found.runs()) {
-            throw notRunning(found);
+            throw ContainerFailure.notRunning(found);
         }
         return found;
     }
 
-    private static ContainerFailure notRunning(TaskContainer container) {
-        return new ContainerFailure(Kind.CONFLICT, "container " + container.id() + " is not running");
+    public void notePaused(TaskContainer container, boolean paused) {
+        roster.get().notePaused(container.task().getId(), paused);
     }
 
     /** Sends a signal to the container's first process. An empty signal kills it immediately. */
@@ -323,7 +323,7 @@ public final class Containers {
                 ? own.get().signal(number)
                 : container.runs() && node.runtime().kill(container.id(), number, false);
         if (!reached) {
-            throw notRunning(container);
+            throw ContainerFailure.notRunning(container);
         }
     }
 
@@ -363,7 +363,7 @@ public final class Containers {
             return;
         }
         if (!container.runs()) {
-            throw notRunning(container);
+            throw ContainerFailure.notRunning(container);
         }
         if (container.service().getRestart().getCondition() == RestartPolicy.Condition.NONE) {
             throw new ContainerFailure(

@@ -64,6 +64,7 @@ final class LifeRoutes {
                     ContainerFailure.Kind.CONFLICT, "Container " + container.id() + " is already paused");
         }
         containers.node().runtime().pause(container.id());
+        containers.notePaused(container, true);
         containers.events(container).tell("pause");
         asked.exchange().respond(204);
     }
@@ -75,6 +76,7 @@ final class LifeRoutes {
                     ContainerFailure.Kind.CONFLICT, "Container " + container.id() + " is not paused");
         }
         containers.node().runtime().resume(container.id());
+        containers.notePaused(container, false);
         containers.events(container).tell("unpause");
         asked.exchange().respond(204);
     }

@@ -11,6 +11,7 @@ import dev.muster.worker.health.HealthState;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.health.ProbeRecord;
 import dev.muster.worker.runtime.ContainerExit;
+import dev.muster.worker.runtime.ContainerSummary.Phase;
 import dev.muster.worker.task.TaskSituation.Container;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -166,6 +167,9 @@ final class TaskController {
             TaskMounts.volumeNames(taskId, spec).forEach(name -> node.volumes().adopt(taskId, name));
         }
         ledger.found(Container.of(found), found.flatMap(summary -> summary.exit()));
+        if (found.filter(summary -> summary.phase() == Phase.PAUSED).isPresent()) {
+            listener.foundPaused(taskId);
+        }
         if (ledger.container() == Container.RUNNING) {
             // The status that an earlier process kept may be from before the start.
             found.ifPresent(summary -> ledger.started(containerId, spec.getHostname(), summary.pid()));

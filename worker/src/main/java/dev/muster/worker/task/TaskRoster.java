@@ -48,6 +48,7 @@ public final class TaskRoster implements AutoCloseable {
     /** The tasks that were assigned again while they were being erased. */
     private final Map<String, AssignedTask> afterwards = new HashMap<>();
 
+    private final PausedTasks paused = new PausedTasks();
     private final Setback leftovers =
             new Setback(NodeProblem.newBuilder().setMessage("could not remove what is left of a task"));
     private boolean closed;
@@ -59,6 +60,11 @@ public final class TaskRoster implements AutoCloseable {
             @Override
             public void reported(String taskId, TaskStatus status) {
                 listener.reported(taskId, status);
+            }
+
+            @Override
+            public void foundPaused(String taskId) {
+                paused.set(taskId, true);
             }
 
             @Override
@@ -130,6 +136,7 @@ public final class TaskRoster implements AutoCloseable {
      * service's restart policy then creates a successor.
      */
     public void replace(String taskId, String reason, StopOrder how) {
+        paused.set(taskId, false);
         controller(taskId).ifPresent(controller -> controller.fail(reason, how));
     }
 
@@ -138,7 +145,13 @@ public final class TaskRoster implements AutoCloseable {
      */
     public void stop(String taskId, StopOrder how) throws InterruptedException {
         var spec = node.directories().spec(taskId).orElse(ContainerSpec.getDefaultInstance());
+        paused.set(taskId, false);
         new Teardown(node, taskId).stop(how.applied(spec));
+    }
+
+    /** Records that a user has paused or resumed a container. Ignored if it belongs to no task. */
+    public void notePaused(String taskId, boolean isPaused) {
+        controller(taskId).ifPresent(_ -> paused.set(taskId, isPaused));
     }
 
     /** A task's health check; empty if it has none, or the container is not running. */
@@ -176,6 +189,7 @@ public final class TaskRoster implements AutoCloseable {
         lock.lock();
         try {
             controllers.remove(taskId);
+            paused.set(taskId, false);
             var again = afterwards.remove(taskId);
             if (again != null && !closed) {
                 begin(again);
@@ -238,9 +252,10 @@ public final class TaskRoster implements AutoCloseable {
         return controller(taskId).map(TaskController::status);
     }
 
-    /** What cannot be done for tasks at the moment, and is being retried. */
+    /** What cannot be done for tasks at the moment, and is being retried; and the containers that are paused. */
     public List<NodeProblem> problems() {
-        return Stream.concat(snapshot().stream().map(TaskController::problem), Stream.of(leftovers.problem()))
+        var ofTasks = snapshot().stream().map(task -> task.problem().or(() -> paused.problem(task)));
+        return Stream.concat(ofTasks, Stream.of(leftovers.problem()))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.LogStream;
 import dev.muster.api.Mount;
+import dev.muster.api.NodeProblem;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
@@ -88,6 +89,34 @@ class ContainerApiTest {
         server.close();
         roster.close();
         lab.close();
+    }
+
+    @Test
+    void aPausedContainerIsAProblemOfItsTaskAlsoAfterARestartOfTheDaemon() {
+        var problem = NodeProblem.newBuilder()
+                .setTaskId(TaskLab.id(1))
+                .setMessage("container " + NAME + " is paused: run 'muster unpause " + NAME + "' on its node")
+                .build();
+        await("it runs", () -> roster.status(TaskLab.id(1)).orElseThrow().getState() == TaskState.TASK_RUNNING);
+        client.post("/containers/" + NAME + "/pause", "");
+        assertThat(roster.problems()).containsExactly(problem);
+
+        roster.close();
+        roster = new TaskRoster(lab.services, new TaskLab.Reports());
+        roster.assign(task(1, RestartPolicy.Condition.ANY));
+        await("the pause is found", () -> !roster.problems().isEmpty());
+        assertThat(roster.problems()).containsExactly(problem);
+        assertThat(roster.status(TaskLab.id(1)).orElseThrow().getState()).isEqualTo(TaskState.TASK_RUNNING);
+
+        client.post("/containers/" + NAME + "/unpause", "");
+        assertThat(roster.problems()).isEmpty();
+    }
+
+    @Test
+    void aPausedContainerThatIsStoppedIsNoProblem() {
+        client.post("/containers/" + NAME + "/pause", "");
+        client.post("/containers/" + NAME + "/stop?t=0", "");
+        assertThat(roster.problems()).isEmpty();
     }
 
     private static String filters(String json) {
