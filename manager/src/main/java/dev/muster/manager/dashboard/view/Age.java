@@ -31,12 +31,14 @@ public record Age(Instant at, Instant now) {
         return text(Duration.between(now, at));
     }
 
+    /** For the end of a validity: {@code ends in 80 days}, {@code ended 2 h ago}. */
+    String ends() {
+        return at.isAfter(now) ? "ends in " + ahead() : "ended " + text() + " ago";
+    }
+
     private static String text(Duration age) {
-        if (age.toSeconds() < 1) {
-            return "now";
-        }
         if (age.toSeconds() < 60) {
-            return age.toSeconds() + " s";
+            return Math.max(0, age.toSeconds()) + " s";
         }
         if (age.toMinutes() < 60) {
             return age.toMinutes() + " min";

@@ -50,7 +50,7 @@ public record Diagnosis(String task, String where, String what, String hint) {
         return new Diagnosis(
                 task.getId(),
                 (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)
-                        + ", ended " + (age.equals("now") ? "just now" : age + " ago"),
+                        + ", ended " + age + " ago",
                 Words.begun(Endings.how(state, task))
                         + (times > 1
                                 ? ", " + times + " times since " + new Age(health.since(), moment.now()).clock()

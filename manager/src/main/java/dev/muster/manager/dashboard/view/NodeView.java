@@ -171,7 +171,7 @@ public record NodeView(
     private static List<ServiceView.Fact> facts(Moment moment, Node node) {
         NodeDescription description = node.getDescription();
         String certificate = Nodes.certificateEnd(node, moment.now())
-                .map(end -> "ends in " + end.ahead() + ", on " + end.moment())
+                .map(end -> end.ends() + ", on " + end.moment())
                 .orElse("");
         return Stream.of(
                         new ServiceView.Fact("id", node.getId()),

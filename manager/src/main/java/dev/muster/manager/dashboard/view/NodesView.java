@@ -69,7 +69,7 @@ public record NodesView(Say say, Page<Row> nodes) {
         }
         return Nodes.certificateEnd(node, now)
                 .filter(end -> Nodes.endsSoon(state, end))
-                .map(end -> "certificate ends in " + end.ahead())
+                .map(end -> "certificate " + end.ends())
                 .orElse("");
     }
 

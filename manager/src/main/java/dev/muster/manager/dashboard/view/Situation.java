@@ -1,8 +1,10 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Listening;
 import dev.muster.api.Node;
+import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
-import dev.muster.api.Service;
+import dev.muster.api.TaskState;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * @param lacking services with fewer tasks than desired
  * @param unwell names of other services that need attention
  * @param unsettled the summary of services that are neither healthy nor in trouble
- * @param publishes whether any service publishes a port
+ * @param publishes whether any service publishes a port in the routing mesh
  * @param unserved names of services with a published port that no task serves
  */
 public record Situation(
@@ -49,7 +51,7 @@ public record Situation(
                 .toList();
         List<ServiceHealth> published = moment.services().stream()
                 .filter(health -> health.desired() > 0)
-                .filter(health -> publishes(state.service(health.id()).orElseThrow()))
+                .filter(health -> !ports(state, health).isEmpty())
                 .toList();
         return new Situation(
                 state.nodes().size(),
@@ -71,9 +73,12 @@ public record Situation(
                         .toList(),
                 moment.services().size(),
                 ServiceSays.unsettled(moment.services()),
-                !published.isEmpty(),
                 published.stream()
-                        .filter(health -> health.running() == 0 || health.mark() == Mark.BAD)
+                        .flatMap(health -> ports(state, health).stream())
+                        .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS),
+                published.stream()
+                        .filter(health ->
+                                health.running() == 0 || health.mark() == Mark.BAD || nothingListens(state, health))
                         .map(ServiceHealth::name)
                         .toList(),
                 Spare.of(state));
@@ -84,9 +89,21 @@ public record Situation(
         return service.isShort() || service.mark() == Mark.BAD;
     }
 
-    private static boolean publishes(Service service) {
-        return service.getEndpoint().getPortsList().stream()
-                .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
+    private static List<PortConfig> ports(ClusterState state, ServiceHealth service) {
+        return state.service(service.id()).orElseThrow().getEndpoint().getPortsList();
+    }
+
+    /** Whether a running task has a closed port, and no other has all its ports open. */
+    private static boolean nothingListens(ClusterState state, ServiceHealth service) {
+        if (!service.mark().isTrouble()) {
+            return false;
+        }
+        List<Listening> tasks = state.tasksByService(service.id()).stream()
+                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .filter(task -> task.getDesiredState() == TaskState.TASK_RUNNING)
+                .map(task -> task.getStatus().getListening())
+                .toList();
+        return tasks.contains(Listening.LISTENING_CLOSED) && !tasks.contains(Listening.LISTENING_OPEN);
     }
 
     /** The summary at the top of the page. */
@@ -161,12 +178,12 @@ public record Situation(
     }
 
     private String portsSay() {
-        if (!publishes || (unserved.isEmpty() && !failing.isEmpty())) {
+        if (unserved.isEmpty() && (!publishes || !failing.isEmpty())) {
             return "";
         }
         return unserved.isEmpty()
                 ? "Every published port is still served."
-                : "Nobody answers at the published ports of "
+                : "Nobody answers at a published port of "
                         + Words.list(unserved.stream().limit(3).toList())
                         + (unserved.size() > 3 ? " and " + (unserved.size() - 3) + " more." : ".");
     }

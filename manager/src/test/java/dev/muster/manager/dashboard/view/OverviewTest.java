@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Listening;
 import dev.muster.api.NodeState;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -57,6 +58,30 @@ class OverviewTest {
         assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
         assertThat(NodeView.of(moment(), "node2", false).orElseThrow().say().more())
                 .startsWith("Network back: no tunnel.");
+    }
+
+    @Test
+    void aPortOnWhichNothingListensIsNotCalledServed() {
+        cluster.nodes(2);
+        cluster.create(Specs.published(Specs.replicated("wp", 2), 81, 8030));
+        cluster.run(Duration.ofSeconds(10));
+
+        closePort(0);
+        assertThat(Overview.of(moment(), Query.NONE).say().more()).isEqualTo("Every published port is still served.");
+        closePort(1);
+        assertThat(Overview.of(moment(), Query.NONE).say().more())
+                .isEqualTo("Nobody answers at a published port of wp.");
+    }
+
+    private void closePort(int index) {
+        var task = cluster.tasks("wp").get(index).toBuilder();
+        task.getStatusBuilder().setListening(Listening.LISTENING_CLOSED).setErr("nothing listens on port 81/tcp");
+        cluster.replace(task.build());
+    }
+
+    @Test
+    void whatHasJustHappenedHasAnAgeThatFitsIntoSentences() {
+        assertThat(new Age(cluster.now(), cluster.now()).text()).isEqualTo("0 s");
     }
 
     @Test

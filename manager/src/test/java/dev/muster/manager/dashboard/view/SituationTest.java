@@ -123,7 +123,7 @@ class SituationTest {
                         with(down("spruce"), new Spare(Spare.Kind.MAJORITY, "", ""), List.of("web")),
                         "bad",
                         "spruce is down.",
-                        "Nobody answers at the published ports of web. If one more manager fails, nothing can be"
+                        "Nobody answers at a published port of web. If one more manager fails, nothing can be"
                                 + " changed until it is back."),
                 Arguments.of(
                         with(down("spruce"), List.of(reports, checkout), List.of()),
