@@ -12,4 +12,9 @@ public interface Fields {
 
     /** The names of all fields, for error messages. */
     List<String> fieldNames();
+
+    /** Whether {@code if} and {@code with} take this value as true. */
+    default boolean isTrue() {
+        return true;
+    }
 }

@@ -17,6 +17,7 @@ public final class GoValues {
     public static String text(@Nullable Object value) {
         return switch (value) {
             case null -> "<no value>";
+            case Nil nil -> nil == Nil.POINTER ? "<nil>" : "<no value>";
             case BigDecimal number -> number.toPlainString();
             case List<?> list -> list.stream().map(GoValues::inner).collect(Collectors.joining(" ", "[", "]"));
             case Map<?, ?> map ->
@@ -35,6 +36,8 @@ public final class GoValues {
     static boolean isTrue(@Nullable Object value) {
         return switch (value) {
             case null -> false;
+            case Nil _ -> false;
+            case Fields fields -> fields.isTrue();
             case Boolean bool -> bool;
             case String string -> !string.isEmpty();
             case List<?> list -> !list.isEmpty();
@@ -48,7 +51,7 @@ public final class GoValues {
         if (one instanceof Number left && other instanceof Number right) {
             return decimal(left).compareTo(decimal(right)) == 0;
         }
-        return Objects.equals(one, other);
+        return Objects.equals(one instanceof Nil ? null : one, other instanceof Nil ? null : other);
     }
 
     static int compare(@Nullable Object one, @Nullable Object other) {

@@ -160,6 +160,9 @@ final class Rendering {
             List<@Nullable Object> arguments = new ArrayList<>();
             for (Operand argument : call.arguments()) {
                 arguments.add(operand(argument, List.of(), dot));
+                if (decides(call.head(), arguments.getLast())) {
+                    break;
+                }
             }
             if (!first) {
                 arguments.add(value);
@@ -176,6 +179,12 @@ final class Rendering {
             }
         }
         return value;
+    }
+
+    /** {@code and} and {@code or} do not evaluate the arguments after the one that decides their result. */
+    private static boolean decides(Operand head, @Nullable Object argument) {
+        return head instanceof Operand.Function function
+                && function.name().equals(GoValues.isTrue(argument) ? "or" : "and");
     }
 
     private Variable variable(String name) {

@@ -80,6 +80,7 @@ public final class ContainerCommands {
                         invocation -> Inspection.print(
                                 invocation,
                                 invocation.text("format"),
+                                "container",
                                 invocation.arguments().rest(),
                                 name -> invocation
                                         .daemon()

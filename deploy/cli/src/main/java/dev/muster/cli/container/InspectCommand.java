@@ -49,7 +49,7 @@ public final class InspectCommand {
                 .arguments(1, Command.ANY);
     }
 
-    private static String find(Invocation invocation, String name) {
+    private static Inspection.Found find(Invocation invocation, String name) {
         var type = invocation.text("type");
         var kinds = KINDS.stream()
                 .filter(kind -> type.isEmpty() || kind.name().equals(type))
@@ -61,7 +61,7 @@ public final class InspectCommand {
             var path = kind.route(name)
                     .with("size", invocation.is("size") && kind.name().equals("container"));
             try {
-                return invocation.daemon().json(path.toString());
+                return new Inspection.Found(kind.name(), invocation.daemon().json(path.toString()));
             } catch (DaemonFailure failure) {
                 // Workers know nothing of the cluster's objects.
                 if (!failure.isNotFound() && !failure.code().equals("unavailable")) {

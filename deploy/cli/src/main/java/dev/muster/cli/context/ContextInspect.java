@@ -18,7 +18,11 @@ final class ContextInspect {
         List<String> named = invocation.arguments().rest();
         List<String> names = named.isEmpty() ? List.of(ContextCommands.current(invocation)) : named;
         return Inspection.print(
-                invocation, invocation.text("format"), names, name -> Json.compact(document(invocation, name)));
+                invocation,
+                invocation.text("format"),
+                "context",
+                names,
+                name -> Json.compact(document(invocation, name)));
     }
 
     private static Map<String, Object> document(Invocation invocation, String name) {

@@ -73,6 +73,7 @@ public final class ImageCommands {
         return Inspection.print(
                 invocation,
                 invocation.text("format"),
+                "image",
                 invocation.arguments().rest(),
                 name -> invocation.daemon().json(IMAGES.name(name).part("json").toString()));
     }

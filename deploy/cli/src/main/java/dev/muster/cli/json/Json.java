@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
+import dev.muster.api.gotemplate.Nil;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -114,6 +115,7 @@ public final class Json {
     private static void write(@Nullable Object value, JsonGenerator generator) throws IOException {
         switch (value) {
             case null -> generator.writeNull();
+            case Nil _ -> generator.writeNull();
             case Map<?, ?> map -> {
                 generator.writeStartObject();
                 for (Map.Entry<?, ?> entry : map.entrySet()) {

@@ -192,6 +192,7 @@ public final class NetworkCommands {
         return Inspection.print(
                 invocation,
                 invocation.text("format"),
+                "network",
                 invocation.arguments().rest(),
                 name -> invocation
                         .daemon()

@@ -184,6 +184,7 @@ public final class NodeCommands {
             return Inspection.print(
                     invocation,
                     invocation.text("format"),
+                    "node",
                     invocation.arguments().rest(),
                     name -> invocation
                             .daemon()

@@ -168,6 +168,7 @@ public final class ConfigCommands {
             return Inspection.print(
                     invocation,
                     invocation.text("format"),
+                    "config",
                     invocation.arguments().rest(),
                     name -> invocation.daemon().json("/configs/" + URLEncoder.encode(name, StandardCharsets.UTF_8)));
         }

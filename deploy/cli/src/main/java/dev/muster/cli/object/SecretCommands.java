@@ -184,6 +184,7 @@ public final class SecretCommands {
             return Inspection.print(
                     invocation,
                     invocation.text("format"),
+                    "secret",
                     invocation.arguments().rest(),
                     name -> invocation.daemon().json("/secrets/" + URLEncoder.encode(name, StandardCharsets.UTF_8)));
         }

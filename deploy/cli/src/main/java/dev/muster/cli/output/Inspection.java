@@ -1,5 +1,6 @@
 package dev.muster.cli.output;
 
+import dev.muster.api.LetterCase;
 import dev.muster.api.gotemplate.Template;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.cli.command.CommandFailure;
@@ -16,19 +17,29 @@ public final class Inspection {
 
     private Inspection() {}
 
+    /** The JSON of an object, and its kind: {@code service}, {@code container}. */
+    public record Found(String kind, String json) {}
+
     /**
      * Prints what {@code find} gives for each name. Continues after a missing object, and fails at the end with all
      * errors.
      *
      * @param find the JSON of one object
      */
-    public static int print(Invocation invocation, String format, List<String> names, Function<String, String> find) {
+    public static int print(
+            Invocation invocation, String format, String kind, List<String> names, Function<String, String> find) {
+        return print(invocation, format, names, name -> new Found(kind, find.apply(name)));
+    }
+
+    /** The same for objects of several kinds. */
+    public static int print(Invocation invocation, String format, List<String> names, Function<String, Found> find) {
         Template template = template(format);
         List<@Nullable Object> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (String name : names) {
             try {
-                found.add(Json.parse(find.apply(name)));
+                Found one = find.apply(name);
+                found.add(typed(one.kind(), Json.parse(one.json())));
             } catch (DaemonFailure failure) {
                 problems.add(failure.getMessage());
             }
@@ -38,6 +49,10 @@ public final class Inspection {
             throw new CommandFailure(String.join("\n", problems));
         }
         return 0;
+    }
+
+    private static Object typed(String kind, @Nullable Object json) {
+        return DockerTypes.typed(json, LetterCase.upper(kind.substring(0, 1)) + kind.substring(1));
     }
 
     private static @Nullable Template template(String format) {
@@ -56,6 +71,11 @@ public final class Inspection {
     /** Renders a single object instead of a list, for {@code info} and {@code version}. */
     public static String render(String format, @Nullable Object value) {
         return format.equals("json") ? Json.compact(value) : parse(format).render(value);
+    }
+
+    /** The same for a kind whose omitted fields have zero values: {@code info}, {@code event}. */
+    public static String render(String format, String kind, @Nullable Object value) {
+        return render(format, typed(kind, value));
     }
 
     private static Template parse(String format) {

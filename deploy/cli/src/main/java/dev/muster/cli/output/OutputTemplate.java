@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class OutputTemplate {
 
     private static final Map<String, TemplateFunction> FUNCTIONS = Map.of(
-            "json", TemplateFunction.of(1, values -> Json.compact(values.getFirst())),
+            "json",
+                    TemplateFunction.of(
+                            1, values -> Json.compact(DockerTypes.isNil(values.getFirst()) ? null : values.getFirst())),
             "lower", TemplateFunction.of(1, values -> LetterCase.lower(text(values, 0))),
             "upper", TemplateFunction.of(1, values -> LetterCase.upper(text(values, 0))),
             "title", TemplateFunction.of(1, values -> title(text(values, 0))),

@@ -30,6 +30,7 @@ final class ServiceInspect {
         return Inspection.print(
                 invocation,
                 ClientSettings.format(invocation, "serviceInspectFormat"),
+                "service",
                 invocation.arguments().rest(),
                 name -> json(invocation, name));
     }

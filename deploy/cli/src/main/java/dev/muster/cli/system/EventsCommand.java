@@ -51,7 +51,8 @@ public final class EventsCommand {
             var lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 var event = JsonObject.parse(line);
-                invocation.print(format.isEmpty() ? inWords(event) : Inspection.render(format, event.fields()));
+                invocation.print(
+                        format.isEmpty() ? inWords(event) : Inspection.render(format, "event", event.fields()));
                 // checkError also flushes the line.
                 if (invocation.console().out().checkError()) {
                     return;

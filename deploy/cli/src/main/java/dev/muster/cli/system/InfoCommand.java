@@ -46,8 +46,8 @@ public final class InfoCommand {
     private static int run(Invocation invocation) {
         String format = invocation.text("format");
         if (!format.isEmpty()) {
-            invocation.print(
-                    Inspection.render(format, Json.parse(invocation.daemon().json("/info"))));
+            invocation.print(Inspection.render(
+                    format, "info", Json.parse(invocation.daemon().json("/info"))));
             return 0;
         }
         Build build = Build.ofThisProgram();

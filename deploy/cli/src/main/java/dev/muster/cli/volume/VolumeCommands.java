@@ -98,6 +98,7 @@ public final class VolumeCommands {
         return Inspection.print(
                 invocation,
                 invocation.text("format"),
+                "volume",
                 invocation.arguments().rest(),
                 name -> invocation.daemon().json(VOLUMES.name(name).toString()));
     }
