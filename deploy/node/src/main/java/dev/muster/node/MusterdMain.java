@@ -6,6 +6,7 @@ import dev.muster.node.api.DashboardSite;
 import dev.muster.node.api.LocalApi;
 import dev.muster.node.api.RemoteApi;
 import dev.muster.node.host.BuildFacts;
+import dev.muster.node.host.CarrierWatch;
 import dev.muster.node.host.DaemonFile;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.HeapKeeper;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.SplittableRandom;
 import picocli.CommandLine;
@@ -80,6 +82,7 @@ public final class MusterdMain {
     }
 
     private static void run(DaemonOptions options, BuildFacts build) {
+        CarrierWatch.start(Duration.ofSeconds(1));
         FileChannel lock = lock(options.dataDir);
         TimeAndRandomness sources = new TimeAndRandomness(
                 InstantSource.system(), System::nanoTime, new SplittableRandom(), new SecureRandom());
