@@ -190,10 +190,19 @@ public final class Agent implements AutoCloseable {
     private void resend(AssignmentSet set) {
         roster.statuses().forEach((id, status) -> {
             var task = set.tasks().get(id);
-            if (task != null && TaskStates.before(task.getStatus().getState(), status.getState())) {
+            if (task != null && isOutdated(task.getStatus(), status)) {
                 outbox.offer(id, status);
             }
         });
+    }
+
+    /** A status also changes within a state: ports open, and warnings come and go. */
+    private static boolean isOutdated(TaskStatus known, TaskStatus own) {
+        return known.getState() == own.getState()
+                ? !TaskStates.terminal(own.getState())
+                        && (known.getListening() != own.getListening()
+                                || !known.getErr().equals(own.getErr()))
+                : TaskStates.before(known.getState(), own.getState());
     }
 
     public boolean connected() {

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
+import dev.muster.api.Listening;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the agent does with assignments and reports, on real TLS connections and a fake runtime. */
 class AgentTest {
@@ -226,6 +229,35 @@ class AgentTest {
         var next = node.manager();
         node.connect(next.address());
         awaitState(next, 1, TaskState.TASK_FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LISTENING_AWAITED,''", "LISTENING_OPEN,the log server does not answer"})
+    void aRestartedAgentReportsWhatChangedWhileItsTaskKeptRunning(Listening listening, String warning)
+            throws Exception {
+        var manager = node.manager();
+        node.connect(manager.address());
+        awaitSession(manager);
+        manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
+        awaitState(manager, 1, TASK_RUNNING);
+        await("acknowledged", () -> !manager.acknowledged.isEmpty());
+        node.restart();
+
+        var next = node.manager();
+        node.connect(next.address());
+        awaitSession(next);
+        var outdated = web(1).task().toBuilder();
+        outdated.getStatusBuilder()
+                .setState(TASK_RUNNING)
+                .setListening(listening)
+                .setErr(warning);
+        next.assign(complete(1, 2, AgentLab.set(Assignment.newBuilder().setTask(outdated)), revision(web(1)))
+                .build());
+
+        awaitState(next, 1, TASK_RUNNING);
+        var reported = next.statuses.getLast().getUpdates(0).getStatus();
+        assertThat(reported.getListening()).isEqualTo(Listening.LISTENING_OPEN);
+        assertThat(reported.getErr()).isEmpty();
     }
 
     @Test
