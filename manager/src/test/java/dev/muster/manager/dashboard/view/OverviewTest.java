@@ -80,7 +80,7 @@ class OverviewTest {
     }
 
     @Test
-    void whatHasJustHappenedHasAnAgeThatFitsIntoSentences() {
+    void anAgeBelowOneSecondIsShownAsZeroSeconds() {
         assertThat(new Age(cluster.now(), cluster.now()).text()).isEqualTo("0 s");
     }
 
