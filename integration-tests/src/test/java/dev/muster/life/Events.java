@@ -26,6 +26,7 @@ final class Events {
         TASK_EXITS,
         TASK_IS_KILLED,
         TASK_IS_UNHEALTHY,
+        TASK_IS_PAUSED,
         UPDATE,
         UPDATE_THAT_CANNOT_WORK,
         ROLLBACK,
@@ -102,6 +103,7 @@ final class Events {
             case TASK_EXITS -> signal(pick(List.of(Service.values())), pick(List.of("TERM", "USR1")));
             case TASK_IS_KILLED -> signal(pick(List.of(Service.values())), "KILL");
             case TASK_IS_UNHEALTHY -> makeUnhealthy();
+            case TASK_IS_PAUSED -> pauseAndResume();
             case UPDATE -> update(changeable());
             case UPDATE_THAT_CANNOT_WORK -> updateInVain(changeable());
             case ROLLBACK -> updateAndRollBack(changeable());
@@ -162,6 +164,23 @@ final class Events {
             Run.command(Duration.ofSeconds(30), List.of("touch", "" + container.file("/tmp/unhealthy")));
             awaitEnd(container);
         }
+    }
+
+    /** While it is paused, its node says so, also after a restart of the daemon. Then the same container goes on. */
+    private void pauseAndResume() {
+        if (!settled) {
+            settle();
+        }
+        var container = pick(life.census().of(pick(List.of(Service.ECHO, Service.EDGE))));
+        life.type(container.host(), "muster pause " + container.id()).ok();
+        if (random.nextBoolean()) {
+            restartDaemon("stop", container.host());
+        }
+        life.await(() -> assertThat(life.cluster
+                        .type(model.manager(), "muster service ps --no-trunc " + container.service())
+                        .ok())
+                .contains("is paused"));
+        life.type(container.host(), "muster unpause " + container.id()).ok();
     }
 
     /** A process that is still starting may miss a signal, so only a settled one must end. */
@@ -236,11 +255,15 @@ final class Events {
         if (service != Service.EDGE) {
             mistakes.add("--constraint-add node.labels.missing==yes");
         }
-        var update =
-                life.type("timeout 12 muster service update -q " + order(service) + pick(mistakes) + " " + service);
+        String mistake = pick(mistakes);
+        String options = order(service) + "--update-failure-action " + pick(List.of("pause ", "continue ")) + mistake;
+        var update = life.type("timeout 12 muster service update -q " + options + " " + service);
         assertThat(update.exit()).as("%s", update).isNotZero();
         model.failedUpdates.add(service);
         settle();
+        if (mistake.startsWith("--constraint")) {
+            assertThat(life.type("muster service ls -f name=" + service).ok()).contains("(update waiting)");
+        }
         model.failedUpdates.clear();
         change("service rollback -q", "" + service, List.of(service));
     }

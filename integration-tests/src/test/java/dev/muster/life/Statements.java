@@ -61,7 +61,9 @@ record Statements(TestCluster cluster, Model model, Census census) {
                 .as("service ls")
                 .map(line -> line.replace("update waiting", "updating").replace("rollback waiting", "rolling back"))
                 .containsExactlyInAnyOrderElementsOf(services);
-        assertThat(cluster.type(model.manager(), "muster node ls --format '{{.Status}} {{.ManagerStatus}}'")
+        assertThat(cluster.type(
+                                model.manager(),
+                                "muster node ls --format '{{.Status}} {{.ManagerStatus}}{{.Problems}}'")
                         .lines())
                 .as("node ls")
                 .map(line -> line.replace("Leader", "Reachable"))
