@@ -330,6 +330,9 @@ class SwarmAndNodeTest {
         assertThat(Run.of(daemon, "node ls").out())
                 .contains("   PROBLEMS\n")
                 .endsWith("   network back: no tunnel (and 1 more: see node inspect)\n");
+        assertThat(Run.of(daemon, "node ls --format {{.Hostname}}:{{.Problems}}")
+                        .out())
+                .isEqualTo("a:\nb:network back: no tunnel (and 1 more: see node inspect)\n");
 
         daemon.on(ControlCalls.listNodes(), message(nodes.replace("STATE", "NODE_DOWN"), ListNodesResponse.class));
         assertThat(Run.of(daemon, "node ls").out()).doesNotContain("PROBLEMS");

@@ -121,22 +121,24 @@ public final class NodeCommands {
         // The nodes' TLS status needs an additional call.
         boolean asked = format.contains("TLSStatus") || format.contains("json");
         Function<Node, String> tls = asked ? root(invocation)::status : _ -> "";
-        if (!format.isEmpty() && !format.equals("table")) {
-            LISTING.print(
-                    invocation.console(),
-                    format,
-                    nodes.stream().map(node -> row(node, self, tls.apply(node))).toList());
-            return 0;
-        }
+        boolean table = format.isEmpty() || format.equals("table");
         boolean problems =
                 nodes.stream().anyMatch(node -> !NodeProblems.of(node).isEmpty());
+        String shown = !table ? format : problems ? TABLE + "\t{{.Problems}}" : TABLE;
+        // JSON has Docker's fields only.
+        boolean withProblems = shown.contains(".Problems");
         LISTING.print(
                 invocation.console(),
-                problems ? TABLE + "\t{{.Problems}}" : TABLE,
+                shown,
                 nodes.stream()
-                        .map(node -> row(node, self, "").with("Problems", problems(node)))
+                        .map(node -> {
+                            var row = row(node, self, tls.apply(node));
+                            return withProblems ? row.with("Problems", problems(node)) : row;
+                        })
                         .toList());
-        SilentManagers.warn(invocation, SilentManagers.among(nodes));
+        if (table) {
+            SilentManagers.warn(invocation, SilentManagers.among(nodes));
+        }
         return 0;
     }
 
