@@ -84,7 +84,9 @@ final class ServiceActions {
     private Done scale(Form form) {
         Service before = service(form);
         long replicas = form.number("replicas");
-        ServiceSpec spec = changed(form, before);
+        // A responder may send this form, and may change nothing else.
+        ServiceSpec spec = changed(
+                form.without(field -> !List.of("replicas", "version", STOP).contains(field)), before);
         if (spec.equals(before.getSpec())) {
             return Done.NO_CHANGE;
         }

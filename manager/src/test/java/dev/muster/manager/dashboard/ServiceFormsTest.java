@@ -95,6 +95,13 @@ class ServiceFormsTest {
     }
 
     @Test
+    void scalingChangesOnlyTheNumberOfTasks() {
+        post("scale", Map.of("replicas", "2", "image", "other", "more", "A=1", "memory", "64M"));
+        spec.getReplicatedBuilder().setReplicas(2);
+        assertThat(db().getSpec()).isEqualTo(spec.build());
+    }
+
+    @Test
     void restartRollbackAndRemovalWork() {
         assertThat(post("restart", Map.of())).contains("being replaced");
         assertThat(Replicas.of(db().getSpec())).isEqualTo(1);
