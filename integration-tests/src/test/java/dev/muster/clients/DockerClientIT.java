@@ -89,7 +89,7 @@ class DockerClientIT {
 
     @Test
     @Order(3)
-    void whatSwarmRefusesIsRefusedInItsWords() {
+    void refusalsUseSwarmsMessages() {
         assertThat(type("docker service create --name web -d nginx:alpine").err())
                 .contains("Error response from daemon: rpc error: code = AlreadyExists desc = name conflicts with an"
                         + " existing object: service web already exists");

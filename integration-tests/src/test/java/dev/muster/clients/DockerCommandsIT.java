@@ -151,7 +151,7 @@ class DockerCommandsIT {
 
     @Test
     @Order(4)
-    void whatNoNodeHereCanGiveIsSaid() {
+    void reportsRequirementsThatNoNodeMeets() {
         String create = "docker service create -d --name odd ";
         assertThat(cluster.type(1, create + "--isolation hyperv busybox").err()).contains("Windows");
         assertThat(cluster.type(1, create + "--credential-spec file://x.json busybox")

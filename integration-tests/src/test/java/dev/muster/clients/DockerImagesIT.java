@@ -101,7 +101,7 @@ class DockerImagesIT {
 
     @Test
     @Order(4)
-    void whatIsUsedStaysAndTheRestGoes() {
+    void removesOnlyUnusedImages() {
         type("docker service create --quiet --name user --constraint node.hostname==node-1 --stop-signal KILL"
                 + " --with-registry-auth "
                 + OWN + " sleep 900");

@@ -80,7 +80,7 @@ class DashboardIT {
     /** The page of host 1 is open meanwhile; the leader is another one. */
     @Test
     @Order(2)
-    void whoLooksIsToldWhenManagersFail() throws IOException {
+    void thePageShowsThatManagersHaveFailed() throws IOException {
         cluster.type(1, "muster service create --quiet --name web busybox sleep 1h")
                 .ok();
         int leader = new SwarmView(cluster).leader(1);

@@ -114,7 +114,7 @@ class ControlHttpTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsNotWaitedForForEver() {
+    void aSilentDaemonCausesATimeout() {
         assertThat(manager(Duration.ofMillis(200)).read("c")).isInstanceOf(Answer.Unknown.class);
     }
 

@@ -49,7 +49,7 @@ class CoverageTest {
     }
 
     @Test
-    void whatItDidNotMeetIsNamed() throws IOException {
+    void namesTheCasesThatWereNotCovered() throws IOException {
         var coverage = new Coverage(dir, 2);
         snapshot(1, "snapshot.1_200");
         snapshot(2, "snapshot.2_207.unfinished");

@@ -21,7 +21,7 @@ class FaultsIT {
     private static final int MOST_ROUNDS = 3;
 
     @Test
-    void whatWasAcknowledgedIsThereOnceAndInOneOrder(TestCluster cluster) throws InterruptedException {
+    void acknowledgedWritesExistOnceAndInOneOrder(TestCluster cluster) throws InterruptedException {
         var hosts = new ClusterHosts(cluster.dir());
         hosts.takeSnapshotsOften();
         var coverage = new Coverage(cluster.dir(), MANAGERS);

@@ -130,7 +130,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void whatWasNeverWrittenIsWrong() {
+    void readingAValueThatWasNeverWrittenIsWrong() {
         write(1, 0, 1);
         read(7, 0, 5);
         isWrong();
@@ -184,7 +184,7 @@ class LinearizabilityCheckerTest {
     /** A real register, whose operations take effect at a known instant within their time: right by construction. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void whatARegisterDoesIsRightAndOneWrongReadIsFound(int seed) {
+    void acceptsARegistersHistoryAndFindsOneWrongRead(int seed) {
         var random = new SplittableRandom(seed);
         int state = 0;
         int next = 1;

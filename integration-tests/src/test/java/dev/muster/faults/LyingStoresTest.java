@@ -42,7 +42,7 @@ class LyingStoresTest {
     }
 
     @Test
-    void whoKeepsAllPromisesIsRight() throws InterruptedException {
+    void aCorrectStorePasses() throws InterruptedException {
         assertThat(wrong(Lie.NONE)).isEmpty();
         assertThat(history.written()).as("writes that were judged").isGreaterThan(1_000);
         assertThat(history.writtenThrough()).containsOnlyKeys(1, 2, 3, 4, 5);
@@ -62,7 +62,7 @@ class LyingStoresTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void whoBreaksOneIsFoundOut(Lie lie) throws InterruptedException {
+    void eachFaultyStoreIsDetected(Lie lie) throws InterruptedException {
         assertThat(wrong(lie)).anyMatch(text -> text.startsWith(finding(lie)));
     }
 

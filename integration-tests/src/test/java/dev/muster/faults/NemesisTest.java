@@ -140,7 +140,7 @@ class NemesisTest {
     }
 
     @Test
-    void whatAHostRefusesIsToldInTheEnd() throws InterruptedException {
+    void aHostsRefusalIsReportedAtTheEnd() throws InterruptedException {
         hosts.broken = true;
         var nemesis = nemesis();
         nemesis.start();

@@ -16,7 +16,7 @@ class ParsersTest {
 
     @ParameterizedTest
     @MethodSource("subjects")
-    void whateverIsSentIsReadOrRefusedAtALimitedCost(Subject subject) throws InterruptedException {
+    void eachInputIsParsedOrRefusedAtALimitedCost(Subject subject) throws InterruptedException {
         var outcome = Trials.run(subject, 1, INPUTS, _ -> {});
 
         assertThat(outcome.findings().values()).isEmpty();

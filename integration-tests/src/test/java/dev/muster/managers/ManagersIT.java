@@ -108,7 +108,7 @@ class ManagersIT {
 
     @Test
     @Order(2)
-    void whatIsWrittenThroughOneManagerIsReadThroughTheOthersAtOnce() {
+    void aWriteIsVisibleOnAllManagersAtOnce() {
         for (int writer = 1; writer <= 3; writer++) {
             type(writer, "echo x | muster config create through-" + writer + " -")
                     .ok();
@@ -269,7 +269,7 @@ class ManagersIT {
 
     @Test
     @Order(7)
-    void whatWouldLoseTheMajorityIsRefused() {
+    void refusesChangesThatWouldLoseTheMajority() {
         int leader = swarm.leader(1);
         int dead = otherThan(leader);
         int healthy = otherThan(leader, dead);

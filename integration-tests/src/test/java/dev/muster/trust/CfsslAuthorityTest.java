@@ -142,7 +142,7 @@ class CfsslAuthorityTest {
     }
 
     @Test
-    void whatTheAuthoritySaysReachesWhoAsked() throws Exception {
+    void passesTheAuthoritysMessageToTheCaller() throws Exception {
         var signers = new Signers(new CfsslAuthority(Optional::empty), RANDOM, CLOCK);
         server.refuse(true);
         var cluster = cluster(spec().build());

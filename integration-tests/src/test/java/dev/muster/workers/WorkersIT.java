@@ -113,7 +113,7 @@ class WorkersIT {
 
     @Test
     @Order(2)
-    void whatEndsWhileAllManagersAreAwayIsReportedWhenTheyReturn() {
+    void aTaskThatEndsWithoutManagersIsReportedWhenTheyReturn() {
         type(
                         1,
                         "muster service create -d --name mortal --restart-condition none --constraint"

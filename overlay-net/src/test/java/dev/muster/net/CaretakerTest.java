@@ -40,7 +40,7 @@ final class CaretakerTest {
 
     /** The listener may not be able to act on the first report. */
     @Test
-    void whatStaysHopelessIsSaidAgain() {
+    void aLastingFailureIsReportedAgain() {
         var said = new ArrayList<String>();
         var duty = new Caretaker.Duty(
                 Part.of("links"),

@@ -61,7 +61,7 @@ final class DualStackKernelTest {
     }
 
     @Test
-    void whatCannotBeReachedFailsImmediately() {
+    void anUnreachableAddressFailsImmediately() {
         assertThat(Traffic.ask(inner, VIP, 81)).contains("refused");
         assertThat(Traffic.ask(inner, "2001:db8::1", 80)).containsIgnoringCase("unreachable");
         cluster.tables.without("front", "web1").without("front", "web2");
@@ -103,7 +103,7 @@ final class DualStackKernelTest {
     }
 
     @Test
-    void whateverIsDeletedComesBackAndARestartInterruptsNothing() {
+    void repairsDeletionsAndRestartsWithoutInterruption() {
         var front = cluster.hidden("a", "net-front");
         var accidents = List.of(
                 "ip link delete br0",

@@ -62,7 +62,7 @@ final class FirewallKernelTest {
     }
 
     @Test
-    void whatTheOperatorForbidsStaysForbidden() {
+    void theOperatorsRulesStayInForce() {
         try (var cluster = new ThreeHosts()) {
             cluster.web("a", "web1", 11);
             Lab.shell(cluster.hosts.get("c"), BY_POLICY + "; iptables -A FORWARD -j REJECT -s " + ThreeHosts.CLIENT);

@@ -105,7 +105,7 @@ final class HealingKernelTest {
     }
 
     @Test
-    void whateverIsDeletedComesBack() {
+    void repairsEachDeletion() {
         try (var kept = Traffic.call(inner, "10.0.1.11", 8080);
                 var published = cluster.callUntil("web1", cluster.client, "10.88.0.1", 80)) {
             accidents().forEach((what, accident) -> {
@@ -117,7 +117,7 @@ final class HealingKernelTest {
     }
 
     @Test
-    void whateverIsDeletedComesBackWithARestartedDaemon() {
+    void aRestartedDaemonRepairsEachDeletion() {
         try (var kept = Traffic.call(inner, "10.0.1.11", 8080);
                 var published = cluster.callUntil("web1", cluster.client, "10.88.0.1", 80)) {
             accidents().forEach((what, accident) -> {
@@ -199,7 +199,7 @@ final class HealingKernelTest {
     }
 
     @Test
-    void whatCannotComeBackIsNamed() {
+    void reportsALossThatCannotBeRepaired() {
         cluster.overlays.get("a").close();
         new NamespacePins(cluster.config("a").runDir().resolve("netns")).remove("box-inner");
         var lost = new TreeMap<String, String>();

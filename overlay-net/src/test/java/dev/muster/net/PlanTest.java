@@ -84,7 +84,7 @@ final class PlanTest {
     }
 
     @Test
-    void whatASandboxOfThisNodeHoldsIsNotRemoteWhateverTheTablesSay() {
+    void aLocalSandboxsAddressIsNeverRemote() {
         var state = ForwardingState.desired(tables("front"), OWN, Set.of(ip("10.0.1.12")));
         assertThat(state.remotes()).doesNotContainKey(ip("10.0.1.12"));
     }
@@ -100,7 +100,7 @@ final class PlanTest {
     }
 
     @Test
-    void whatMakesNoSenseIsLeftOutAndNamed() {
+    void invalidEntriesAreSkippedAndReported() {
         var good = cluster.of("a");
         var front = good.networks().get("front").getNetwork();
         var broken = new OverlayTables(

@@ -134,7 +134,7 @@ final class PortsKernelTest {
     }
 
     @Test
-    void whatIsForPeopleIsClosedToContainersOnEachHost() {
+    void userPortsAreClosedToContainersOnEachHost() {
         for (var host : List.of("a", "b")) {
             cluster.traffic.serveTcp(cluster.hosts.get(host), 9377, "dashboard " + host);
             cluster.traffic.serveTcp(cluster.hosts.get(host), 9378, "other " + host);
@@ -232,7 +232,7 @@ final class PortsKernelTest {
 
     /** The task's node tries again. */
     @Test
-    void whatTheKernelDoesNotRemoveNowIsRemovedLater() {
+    void aFailedRemovalIsRetried() {
         var sandbox = published("pub", 23, List.of(hostPort(8088, 7000)));
         var overlay = cluster.overlays.get("a");
         try (var owner = cluster.hosts.get("a").call(Nftables::open)) {

@@ -20,7 +20,7 @@ class DetachKeysTest {
     }
 
     @Test
-    void whatIsTypedBeforeTheKeysIsPassedOn() {
+    void forwardsInputBeforeTheKeys() {
         var keys = DetachKeys.of("");
         assertThat(passed(keys, "ls\r", "\u0010", "\u0011rest")).isEqualTo("ls\r");
         assertThat(keys.pressed()).isTrue();
@@ -29,7 +29,7 @@ class DetachKeysTest {
     @ParameterizedTest
     @CsvSource({"'a,a,b', aaab, a, true", "'a,a,b', aaac, aaac, false", "'a,b,a,c', ababac, ab, true", "x, yx, y, true"
     })
-    void whatOnlyLooksLikeThemIsPassedOn(String sequence, String typed, String passed, boolean pressed) {
+    void forwardsAPartialMatch(String sequence, String typed, String passed, boolean pressed) {
         for (var words : new String[][] {{typed}, typed.split("")}) {
             var keys = DetachKeys.of(sequence);
             assertThat(passed(keys, words)).isEqualTo(passed);

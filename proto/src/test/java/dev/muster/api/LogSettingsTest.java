@@ -21,7 +21,7 @@ class LogSettingsTest {
     }
 
     @Test
-    void whoSaysNothingGetsThreeFilesOfTenMegabytes() {
+    void theDefaultIsThreeFilesOfTenMegabytes() {
         assertThat(LogSettings.of(Driver.getDefaultInstance()))
                 .isEqualTo(LogSettings.of(driver("json-file")))
                 .isEqualTo(new LogSettings.Kept(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class ShownTextTest {
     @Test
-    void whatATerminalWouldObeyIsShown() {
+    void controlCharactersBecomeVisible() {
         assertThat(ShownText.line("a\u001b[2Jb\u0007\u009b1m\u007f")).isEqualTo("a\\u001b[2Jb\\u0007\\u009b1m\\u007f");
         assertThat(ShownText.line("no such image\n2026-01-01 ERROR\r\tall is lost"))
                 .isEqualTo("no such image\\n2026-01-01 ERROR\\r\\tall is lost");

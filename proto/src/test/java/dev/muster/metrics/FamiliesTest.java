@@ -53,7 +53,7 @@ class FamiliesTest {
     }
 
     @Test
-    void whatHasTheSameLabelsIsAddedUp() throws IOException {
+    void addsUpSamplesWithEqualLabels() throws IOException {
         var families = new Families();
         families.gauge("nodes", "Nodes", "role", "state").add(1, "worker", "ready");
         families.gauge("nodes", "Nodes", "role", "state")

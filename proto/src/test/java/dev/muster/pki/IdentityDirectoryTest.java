@@ -99,7 +99,7 @@ class IdentityDirectoryTest {
     }
 
     @Test
-    void whatIsSealedAlreadyIsNotWrittenAgain() throws Exception {
+    void doesNotRewriteASealedKey() throws Exception {
         var directory = new IdentityDirectory(state);
         directory.seal(Optional.of(seal()));
         directory.store(identity());

@@ -238,7 +238,7 @@ class TlsTest {
     }
 
     @Test
-    void whoAnswersInThePlaceOfAnotherManagerIsNotTakenForIt() {
+    void refusesAManagerWithAnotherIdentity() {
         var manager = new TlsContexts(identity("m2", NodeRole.ROLE_MANAGER, authority), CLOCK);
         var right = ManagerChannel.open(address, manager.client("m1"), loops);
         call(right);

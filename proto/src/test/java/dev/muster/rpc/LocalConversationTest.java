@@ -26,7 +26,7 @@ class LocalConversationTest {
     }
 
     @Test
-    void whoSaysTooMuchWaitsUntilTheOtherHearsOrGoes() throws Exception {
+    void aFastSenderBlocksUntilTheReceiverReadsOrCloses() throws Exception {
         var speaker = Thread.ofVirtual().start(() -> {
             try {
                 for (int i = 0; true; i++) {

@@ -45,7 +45,7 @@ class TarTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgainAndContentNeedNotBe() throws IOException {
+    void readsBackEntriesAndCanSkipTheirContent() throws IOException {
         var reader = new TarReader(new ByteArrayInputStream(archive()));
         var read = new ArrayList<TarEntry>();
         for (var next = reader.next(); next.isPresent(); next = reader.next()) {
@@ -86,7 +86,7 @@ class TarTest {
     }
 
     @Test
-    void whatIsNoArchiveIsRefused() throws IOException {
+    void refusesInputThatIsNoArchive() throws IOException {
         var damaged = archive();
         damaged[3]++;
         assertThatThrownBy(() -> new TarReader(new ByteArrayInputStream(damaged)).next())

@@ -95,7 +95,7 @@ class GrpcConversationTest {
     }
 
     @Test
-    void whatWasSaidArrivesBeforeTheEnd() throws Exception {
+    void sentMessagesArriveBeforeTheEnd() throws Exception {
         var client = ask();
         client.send(data(1));
         client.end();
@@ -110,7 +110,7 @@ class GrpcConversationTest {
     }
 
     @Test
-    void whoSendsWaitsForWhoHears() throws Exception {
+    void theSenderWaitsForTheReceiver() throws Exception {
         var client = ask();
         var sent = new AtomicInteger();
         int all = 200;

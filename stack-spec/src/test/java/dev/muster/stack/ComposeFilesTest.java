@@ -138,7 +138,7 @@ class ComposeFilesTest {
     }
 
     @Test
-    void whatIsIncludedChangesInAFurtherFileOnly() {
+    void onlyALaterFileOverridesAnIncludedOne() {
         String included = "services: {db: {image: x}}";
         assertThat(Stacks.of("include: [b.yml]\nservices: {db: {image: y}}")
                         .file("/stack/b.yml", included)
@@ -284,7 +284,7 @@ class ComposeFilesTest {
     }
 
     @Test
-    void whatHasNoMeaningInAClusterIsSaidOnceForEachKind() {
+    void warnsOnceForEachKindOfIgnoredKey() {
         String file = """
             name: shop
             services:

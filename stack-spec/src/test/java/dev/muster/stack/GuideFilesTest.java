@@ -23,7 +23,7 @@ class GuideFilesTest {
     }
 
     @Test
-    void whatIsOnlyBuiltNeedsAnImageFirst() {
+    void aServiceWithOnlyABuildNeedsAnImage() {
         assertThat(guide("three-tier").problems()).isEqualTo("""
             f1.yml:34:5: no image specified for api, web: nodes pull images from a registry and build none. Build and push:
               docker build -t REGISTRY/api:1.0 --target production ./backend && docker push REGISTRY/api:1.0

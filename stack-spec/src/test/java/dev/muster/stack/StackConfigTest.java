@@ -21,7 +21,7 @@ class StackConfigTest {
     }
 
     @Test
-    void whatItPrintsIsAStackFileThatPrintsTheSame() {
+    void theOutputIsAStackFileWithTheSameOutput() {
         String once = everyKey().config();
         String file = once.replace("    env_file:\n      - x.env\n", "");
         assertThat(Stacks.of(file).config()).isEqualTo(file);

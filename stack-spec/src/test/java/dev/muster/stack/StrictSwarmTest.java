@@ -167,7 +167,7 @@ class StrictSwarmTest {
     }
 
     @Test
-    void whatServicesWaitForAndTheirPrivilegesHaveNoEffect() {
+    void dependenciesAndPrivilegesHaveNoEffect() {
         String with = "services: {a: {image: x, privileged: true, devices: [/dev/fuse], depends_on: [b], shm_size: 1g,"
                 + " security_opt: [no-new-privileges], restart: 'no'}, b: {image: x}}";
         assertThat(Stacks.of(with).strict().specs())

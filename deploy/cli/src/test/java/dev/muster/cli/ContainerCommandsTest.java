@@ -120,7 +120,7 @@ class ContainerCommandsTest {
     }
 
     @Test
-    void whatAContainerSendsStaysWhereItBelongs() throws IOException {
+    void aCopyFromAContainerStaysInItsDestination() throws IOException {
         var into = Files.createDirectories(directory.resolve("into"));
         for (var bad : new TarEntry[][] {
             {entry("../out", FileType.FILE, "")},

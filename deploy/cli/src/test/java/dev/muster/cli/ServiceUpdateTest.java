@@ -208,7 +208,7 @@ class ServiceUpdateTest {
         --host-rm h:5.6.7.8                 => h:1.2.3.4
         --placement-pref-rm spread=x        => none
         """)
-    void whatIsNotThereIsNotRemovedInSilence(String flag, String there) {
+    void warnsWhenARemovalMatchesNothing(String flag, String there) {
         daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
         assertThat(run("service update -d " + flag + " web"))

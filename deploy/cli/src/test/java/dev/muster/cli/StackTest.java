@@ -139,7 +139,7 @@ class StackTest {
     }
 
     @Test
-    void whatTheClusterRefusesIsNamedWithItsPlace() throws IOException {
+    void aRefusalNamesItsPlaceInTheFile() throws IOException {
         aManager();
         Files.writeString(directory.resolve("c.txt"), "content");
         Files.writeString(directory.resolve("stack.yml"), FILE);

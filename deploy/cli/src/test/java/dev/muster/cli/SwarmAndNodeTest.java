@@ -274,7 +274,7 @@ class SwarmAndNodeTest {
     }
 
     @Test
-    void whoJoinsNeedNotShowTheTokenToEveryUserOfTheHost(@TempDir Path directory) throws IOException {
+    void theJoinTokenCanStayOffTheCommandLine(@TempDir Path directory) throws IOException {
         daemon.on(NodeCalls.join(), JoinResponse.getDefaultInstance());
         Path file = Files.writeString(directory.resolve("token"), "SWMTKN-1-a-b\n");
 

@@ -71,7 +71,7 @@ class SwarmCaTest {
 
     @ParameterizedTest
     @CsvSource({"ca-cert x", "ca-key x", "cert-expiry 2h", "detach", "quiet"})
-    void whatBelongsToARotationNeedsIt(String flag) {
+    void rotationFlagsNeedRotate(String flag) {
         assertThat(Run.of(daemon, "swarm ca --" + flag).err())
                 .isEqualTo("`--" + flag.replaceFirst(" .*", "")
                         + "` flag requires the `--rotate` flag to update the CA\n");

@@ -54,7 +54,7 @@ class SwarmRestoreTest {
     }
 
     @Test
-    void whatComesFromStandardInputIsSent() throws IOException {
+    void uploadsStandardInput() throws IOException {
         daemon.stream(NodeCalls.restoreUpload(), "{}", RESTORED);
         String backup = "x".repeat(600_000);
         Run run = Run.of(daemon, "swarm restore --advertise-addr 10.0.0.1 -", backup);
@@ -98,7 +98,7 @@ class SwarmRestoreTest {
     }
 
     @Test
-    void whatTheDaemonRefusesIsSaid() {
+    void printsTheDaemonsRefusal() {
         daemon.stream(NodeCalls.restoreUpload(), "{\"error\":{\"code\":\"unavailable\",\"message\":\"already part\"}}");
         assertThat(Run.of(daemon, "swarm restore -", "abc"))
                 .isEqualTo(new Run(1, "", "Error response from daemon: already part\n"));

@@ -15,7 +15,7 @@ class LogLinesTest {
     private static final String FORGED = "no such image\n2026-01-01T00:00:00Z ERROR Raft all is lost\u001b[2J";
 
     @Test
-    void whatOthersSaidMakesNoLineOfItsOwn() {
+    void foreignTextCannotStartALine() {
         String line = new LogLines(false).format(new LogRecord(Level.WARNING, FORGED));
         assertThat(line).hasLineCount(1).contains("image\\n2026").endsWith("\\u001b[2J\n");
     }

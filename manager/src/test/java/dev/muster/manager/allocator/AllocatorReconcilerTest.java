@@ -187,7 +187,7 @@ class AllocatorReconcilerTest {
     }
 
     @Test
-    void whatWaitsForOneNetworkLeavesTheOthersAlone() {
+    void waitingForOneNetworkDoesNotAffectOthers() {
         cluster.put(withSubnet("tiny", "10.202.0.0/29"));
         cluster.settle();
         cluster.create(Specs.published(Specs.on(Specs.replicated("full", 6), "tiny"), 80, 8080));

@@ -287,7 +287,7 @@ class ManagerNodeTest {
     }
 
     @Test
-    void whatWasAcknowledgedIsThereAfterARestart() throws InterruptedException {
+    void acknowledgedWritesSurviveARestart() throws InterruptedException {
         var request = CreateNetworkRequest.newBuilder();
         request.getSpecBuilder().getAnnotationsBuilder().setName("front");
         var created = manager.control().networks().create(request.build()).getNetwork();

@@ -222,7 +222,7 @@ class RootRotationLoopTest {
     }
 
     @Test
-    void whoWasAwayAtTheEndOfARotationFindsBackDuringTheNext() {
+    void aNodeThatMissedTheEndOfARotationReturnsDuringTheNext() {
         var second = rotate();
         everyNodeRenews(second, old, NOW);
         var third = rotate();

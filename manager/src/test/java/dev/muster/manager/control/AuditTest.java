@@ -83,7 +83,7 @@ class AuditTest {
     }
 
     @Test
-    void whatIsRemovedStillHasItsName() {
+    void aRemovedObjectKeepsItsName() {
         Acting.as(ANN, () -> create("password"));
         Acting.as(
                 ROOT,
@@ -103,7 +103,7 @@ class AuditTest {
     }
 
     @Test
-    void whatTheClusterDoesByItselfIsNotThere() {
+    void automaticChangesAreNotRecorded() {
         create("password");
         assertThat(all()).isEmpty();
     }

@@ -69,7 +69,7 @@ class ClientsTest {
         "ann, root, PT1H, 'invalid role ''root'': it is viewer, responder, operator or admin'",
         "ann, viewer, PT1S, valid for one minute at least",
     })
-    void whatMakesNoSenseIsRefused(String name, String role, String lifetime, String why) {
+    void refusesInvalidRequests(String name, String role, String lifetime, String why) {
         var request = request(name, role).setLifetime(Durations.of(Duration.parse(lifetime)));
 
         assertThatThrownBy(() -> clients.create(request.build())).hasMessageContaining(why);

@@ -44,7 +44,7 @@ class ClusterObjectsTest {
     }
 
     @Test
-    void whatIsNotedBesideTheSpecIsNoConflict() {
+    void aStatusChangeIsNoConflict() {
         var read = node("w1");
         var cluster = fixture.state().cluster().orElseThrow();
         fixture.change(changes -> changes.update(read.toBuilder()

@@ -105,7 +105,7 @@ class DependencyTest {
     }
 
     @Test
-    void whoeverStartsAnewWithAnotherGetsNewTasksWhenThatOneDoes() {
+    void aServiceRestartsWithItsDependencyIfItAsksForThat() {
         create(waiting("db"));
         create(waiting("web", "db"));
         create(waiting("proxy", "web", "db"));

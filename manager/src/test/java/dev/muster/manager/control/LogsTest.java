@@ -56,7 +56,7 @@ class LogsTest {
     }
 
     @Test
-    void whatHasNoMeaningIsRefused() {
+    void refusesInvalidRequests() {
         isRefused(LogOptions.newBuilder().setAround(3), "need a pattern");
         isRefused(
                 LogOptions.newBuilder().setFollow(true).setUntil(Timestamps.of(ControlFixture.NOW)),

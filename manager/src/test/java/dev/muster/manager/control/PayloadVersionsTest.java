@@ -149,7 +149,7 @@ class PayloadVersionsTest {
     }
 
     @Test
-    void whoeverUsesItByNameFollowsAndWhoAskedForAVersionDoesNot() {
+    void servicesFollowANewVersionUnlessTheyPinOne() {
         fixture.config("conf");
         fixture.service(user("a", "conf"));
         fixture.service(user("b", "CONF"));
@@ -232,7 +232,7 @@ class PayloadVersionsTest {
     }
 
     @Test
-    void whatIsUsedInAnyVersionStaysAndNumbersDoNotComeAgain() {
+    void aPayloadInUseStaysAndVersionNumbersAreNotReused() {
         fixture.config("conf");
         fixture.service(user("a", "conf"));
         update("conf", "2");

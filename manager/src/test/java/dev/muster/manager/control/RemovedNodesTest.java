@@ -32,7 +32,7 @@ class RemovedNodesTest {
 
     /** Its certificate may live longer than the cluster's current ones, and an unknown node may speak Raft. */
     @Test
-    void whoWasAManagerIsRememberedForGood() {
+    void aFormerManagerIsRememberedPermanently() {
         var former = ControlFixture.node("0former", "f1", NodeRole.ROLE_WORKER).toBuilder()
                 .setDemotedAt(Timestamps.of(ControlFixture.NOW))
                 .build();

@@ -218,7 +218,7 @@ class ServiceAdmissionTest {
 
     @ParameterizedTest
     @MethodSource("impossible")
-    void whatNoNodeCouldRunStopsNothing(String message, Consumer<ServiceSpec.Builder> change) {
+    void aSpecThatNoNodeCanRunStopsNoTask(String message, Consumer<ServiceSpec.Builder> change) {
         fixture.control.configs().create(config("{{ secret \"nowhere\" }}"));
         var spec = spec("web", "nginx");
         change.accept(spec);

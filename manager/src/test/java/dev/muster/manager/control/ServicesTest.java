@@ -215,7 +215,7 @@ class ServicesTest {
     }
 
     @Test
-    void whatTheClusterNotesInAServiceIsNoConflictAndAnotherUsersChangeIs() {
+    void onlyAnotherUsersChangeIsAConflict() {
         var read = fixture.service(spec("web", "nginx:1"));
         fixture.change(changes -> changes.update(stored("web").toBuilder()
                 .setUpdateStatus(UpdateStatus.newBuilder().setState(UpdateStatus.State.UPDATING))

@@ -274,7 +274,7 @@ class StackPreviewTest {
     }
 
     @Test
-    void whatNoTaskNoticesReplacesNone() {
+    void aChangeOutsideTheTaskSpecReplacesNoTask() {
         deployed(stack());
         var changed = stack();
         web(changed).getAnnotationsBuilder().putLabels("a", "b");

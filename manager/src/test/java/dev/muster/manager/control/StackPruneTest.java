@@ -96,7 +96,7 @@ class StackPruneTest {
     }
 
     @Test
-    void whatTheFilesNoLongerNameGoesWithItsService() {
+    void objectsThatTheFilesDropAreRemovedWithTheirService() {
         deploy(stack(user("s_web")));
         assertThat(left()).containsExactly("s_net", "s_key", "s_conf");
 
@@ -105,7 +105,7 @@ class StackPruneTest {
     }
 
     @Test
-    void whatOtherServicesUseStaysAndIsNamed() {
+    void objectsThatOtherServicesUseAreKeptAndListed() {
         deploy(stack(user("s_web")));
         fixture.service(user("stranger"));
 
@@ -119,7 +119,7 @@ class StackPruneTest {
     }
 
     @Test
-    void whatAnUpdateMayGoBackToStaysUntilItIsThrough() {
+    void objectsThatARollbackNeedsStayUntilTheUpdateEnds() {
         deploy(stack(user("s_web")));
         var web = fixture.state().serviceNamed("s_web").orElseThrow();
         var task = Task.newBuilder()

@@ -105,7 +105,7 @@ class UsersTest {
     }
 
     @Test
-    void whoeverGuessesWaitsAndTheUsersBrowserDoesNot() {
+    void wrongPasswordsDelayOthersButNotTheUsersBrowser() {
         create("ann", "viewer");
         for (int i = 0; i < 5; i++) {
             signIn("ann", "guess " + i);

@@ -83,7 +83,7 @@ class VolumesTest {
     }
 
     @Test
-    void whoRemovesAVolumeIsKnown() {
+    void removingAVolumeIsAudited() {
         answer(VolumeAnswer.newBuilder());
         remove("data");
         assertThat(ordered.getFirst().getRemove().getName()).isEqualTo("data");
@@ -91,7 +91,7 @@ class VolumesTest {
     }
 
     @Test
-    void whatTheNodeRefusesIsSaidInItsWords() {
+    void passesOnTheNodesRefusal() {
         answer(VolumeAnswer.newBuilder()
                 .setRefusal(VolumeRefusal.newBuilder()
                         .setKind(VolumeRefusal.Kind.IN_USE)

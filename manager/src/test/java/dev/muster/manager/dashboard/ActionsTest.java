@@ -83,7 +83,7 @@ class ActionsTest {
     }
 
     @Test
-    void whatIsDoneCanBeTakenBack() {
+    void anActionCanBeUndone() {
         JsonNode done = post("/do/scale", shown("replicas", "5"));
         assertThat(done.get("said").textValue()).isEqualTo("web is to have 5 tasks.");
         assertThat(web().getSpec().getReplicated().getReplicas()).isEqualTo(5);

@@ -143,7 +143,7 @@ class DashboardTest {
     }
 
     @Test
-    void whatHasNotChangedIsNotSentAgain() {
+    void anUnchangedPageIsNotSentAgain() {
         Map<String, String> session = signIn();
         String tag = look("/", session).answeredHeader("ETag");
         now = now.plusSeconds(1);

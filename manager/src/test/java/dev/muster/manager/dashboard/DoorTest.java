@@ -17,7 +17,7 @@ class DoorTest {
     private final Dashboard other = managers.manager();
 
     @Test
-    void whoSignsOutOnOneManagerIsSignedOutOnAll() {
+    void aLogoutAppliesToAllManagers() {
         Map<String, String> session = managers.signIn(one);
         managers.now = managers.now.plusSeconds(1);
         Map<String, String> second = managers.signIn(one);

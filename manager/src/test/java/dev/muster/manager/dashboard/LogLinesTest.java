@@ -186,7 +186,7 @@ class LogLinesTest {
     }
 
     @Test
-    void whatIsMoreThanAnybodyReadsIsCounted() throws IOException {
+    void linesAboveTheRateLimitAreCounted() throws IOException {
         var flood = ServiceLogsResponse.newBuilder();
         for (int i = 0; i < 2500; i++) {
             flood.addMessages(line("a", i, i, "x"));
@@ -225,7 +225,7 @@ class LogLinesTest {
     }
 
     @Test
-    void whatIsNoQuestionIsRefused() {
+    void refusesAnInvalidQuery() {
         for (String address : new String[] {"q=/a(b/", "since=soon", "tail=x", "before=x"}) {
             assertThatThrownBy(() -> ask(address))
                     .as(address)

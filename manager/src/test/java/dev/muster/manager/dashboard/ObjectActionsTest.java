@@ -208,7 +208,7 @@ class ObjectActionsTest {
     }
 
     @Test
-    void whoSeesTheJoinTokensIsRecorded() {
+    void showingTheJoinTokensIsAudited() {
         assertThat(look("/health")).doesNotContain("SWMTKN");
         assertThat(post("join-commands", Map.of())).contains("muster swarm join --token SWMTKN-1-");
         assertThat(look("/audit")).contains("ShowJoinTokens");

@@ -95,7 +95,7 @@ class ProxyTest {
     }
 
     @Test
-    void whoGuessesBehindTheProxyKeepsOnlyHimselfWaiting() {
+    void wrongPasswordsBehindTheProxyDelayOnlyThatClient() {
         Dashboard site = behind(proxy(PROXY, Optional.empty(), true));
         String guess = "{\"name\": \"ann\", \"password\": \"a guess of many\"}";
         for (int i = 0; i < 5; i++) {

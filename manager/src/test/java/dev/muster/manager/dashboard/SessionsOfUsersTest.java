@@ -46,7 +46,7 @@ class SessionsOfUsersTest {
     }
 
     @Test
-    void whoIsSignedOutEverywhereHasToSignInAgain() {
+    void signingOutEverywhereEndsAllSessions() {
         AskedExchange asked = signedIn();
         change(ann.toBuilder().setSessionEpoch(1));
         assertThat(sessions.caller(asked, "")).isEmpty();

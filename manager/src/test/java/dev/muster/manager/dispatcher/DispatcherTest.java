@@ -79,7 +79,7 @@ class DispatcherTest {
 
     /** The cluster object holds much that no agent is told, such as where the next network's addresses begin. */
     @Test
-    void whatChangesNothingForAllIsNoMessageForAnybody() {
+    void anIrrelevantChangeSendsNoMessage() {
         var agent = fixture.agent("node1");
         int before = agent.stream.sent.size();
         cluster.update(cluster.state().cluster().orElseThrow().toBuilder()
@@ -259,7 +259,7 @@ class DispatcherTest {
     }
 
     @Test
-    void whoRegistersWhileBeingWrittenOffIsReady() {
+    void aNodeThatRegistersWhileItIsMarkedDownIsReady() {
         fixture.agent("node1");
         var next = new AtomicReference<Dispatcher>();
         next.set(fixture.dispatcher(new Proposer() {

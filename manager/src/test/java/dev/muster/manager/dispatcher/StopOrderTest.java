@@ -113,7 +113,7 @@ class StopOrderTest {
     }
 
     @Test
-    void whatDoesNotServeStopsAtOnce() {
+    void aTaskThatServesNothingStopsAtOnce() {
         cluster.create(Cluster3.webTask("web3", 3, "node1").toBuilder()
                 .setStatus(Cluster3.status(TaskState.TASK_STARTING))
                 .build());

@@ -118,7 +118,7 @@ class ClusterEventsTest {
     }
 
     @Test
-    void whatNoClientSeesIsNoEvent() {
+    void anInvisibleChangeMakesNoEvent() {
         change(MADE, ClusterEventsTest::service);
         var stored = state().service("s1").orElseThrow();
 

@@ -240,7 +240,7 @@ class ClusterRoutesTest {
         "bnVsbA==,false",
         "e,false"
     })
-    void whatHoldsNoCredentialsIsNotKeptAsSome(String header, boolean kept) {
+    void emptyCredentialsAreNotStored(String header, boolean kept) {
         registryAuth = header;
 
         ask("POST", "/services/create", WEB);

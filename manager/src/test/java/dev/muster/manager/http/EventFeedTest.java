@@ -65,7 +65,7 @@ class EventFeedTest {
     }
 
     @Test
-    void whoComesLateHearsOfWhatIsGone() throws InterruptedException {
+    void aLateListenerGetsEventsOfRemovedObjects() throws InterruptedException {
         feed.start();
         var first = feed.listen(Optional.empty());
         now = START.plusSeconds(70);

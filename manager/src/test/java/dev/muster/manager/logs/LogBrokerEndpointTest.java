@@ -163,7 +163,7 @@ class LogBrokerEndpointTest {
     }
 
     @Test
-    void whoPublishesForNobodyIsToldToStop() {
+    void aPublisherWithoutAReaderIsStopped() {
         var published = new Inbox<PublishResponse>();
         agent().publish(published)
                 .onNext(PublishRequest.newBuilder().setSubscriptionId("gone").build());

@@ -124,7 +124,7 @@ class LogBrokerTest {
     }
 
     @Test
-    void whatANodeSaysItCannotReadReachesTheReader() throws InterruptedException {
+    void aNodesReadErrorReachesTheReader() throws InterruptedException {
         var one = fixture.connect("node1");
         var two = fixture.connect("node2");
         var reader = fixture.read(WEB, ALL);

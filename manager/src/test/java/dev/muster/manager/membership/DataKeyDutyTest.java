@@ -239,7 +239,7 @@ class DataKeyDutyTest {
     }
 
     @Test
-    void whoIsAManagerNoLongerDoesNotKnowTheNextKey() {
+    void aFormerManagerDoesNotGetTheNextKey() {
         demote("n3");
         leader("n1").pass();
         assertThat(cluster().getActiveDataKey()).isEqualTo("k1");
@@ -257,7 +257,7 @@ class DataKeyDutyTest {
     }
 
     @Test
-    void whoWaitsForItsPlaceIsAHolderFromTheTimeItIsTold() {
+    void aJoiningManagerCountsAsAHolderOnceItHasTheKeys() {
         manager("n4");
         disks.put("n4", new Disk());
         leader("n1").tell("n4.a", "n4", "n4:2377");

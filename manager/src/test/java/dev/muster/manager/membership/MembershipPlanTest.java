@@ -58,7 +58,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whatIsAsItShouldBeStays() {
+    void aCorrectGroupNeedsNoChange() {
         assertThat(next(state(manager("m1"), manager("m2")), group("m1", "m2"), "m1.a"))
                 .isEqualTo(new Step.Nothing());
         assertThat(next(ClusterState.EMPTY, group("m1"), "m1.a"))

@@ -174,7 +174,7 @@ class ClusterFiguresTest {
     }
 
     @Test
-    void whoDoesNotLeadTellsNoughtUnderSwarmsNames() {
+    void aFollowerReportsZeroForSwarmsMetrics() {
         var state = new ClusterStateBuilder()
                 .put(node("m", NodeRole.ROLE_MANAGER, NodeState.NODE_READY))
                 .put(service("web", "", 1))

@@ -52,7 +52,7 @@ class AttendanceTest {
     }
 
     @Test
-    void whoIsInNoGroupYetIsToldWhatTheOthersWaitFor() {
+    void aJoiningManagerLearnsWhyThereIsNoLeader() {
         log.voters = List.of();
         assertThat(problem().orElseThrow()).contains("have not let this one in yet");
     }

@@ -131,7 +131,7 @@ class LeaderProposerTest {
     }
 
     @Test
-    void whatTheLeaderAcceptedIsInTheOwnState() {
+    void anAcceptedChangeIsInTheLocalState() {
         assertThat(proposer.propose(create("c1"))).isEqualTo(new ProposalResult.Accepted(1));
         assertThat(own.current().config("c1")).isPresent();
     }
@@ -154,7 +154,7 @@ class LeaderProposerTest {
     }
 
     @Test
-    void whatGotLostButIsCommittedIsAcceptedAndNotMadeTwice() {
+    void aLostProposalThatWasCommittedIsAcceptedOnce() {
         thenCommittedAndLost();
         failingReads = 2;
         assertThat(proposer.propose(create("c1"))).isEqualTo(new ProposalResult.Accepted(1));
@@ -171,7 +171,7 @@ class LeaderProposerTest {
     }
 
     @Test
-    void whatGotLostAndIsNotCommittedIsProposedAgain() {
+    void aLostProposalThatWasNotCommittedIsRepeated() {
         then(LOST);
         assertThat(proposer.propose(create("c1"))).isEqualTo(new ProposalResult.Accepted(1));
         then(LOST);
@@ -198,7 +198,7 @@ class LeaderProposerTest {
     }
 
     @Test
-    void whatOthersHaveOverwrittenSinceStaysUnknown() {
+    void theOutcomeIsUnknownIfOthersHaveOverwrittenIt() {
         proposer.propose(create("c1"));
         var mine = label("c1", "mine");
         script.add(changeSets -> {
@@ -211,7 +211,7 @@ class LeaderProposerTest {
 
     /** Lost with a leader that may yet commit it, and then nobody leads until there is no time left. */
     @Test
-    void whatGotLostAndFindsNoLeaderAgainStaysUnknown() {
+    void theOutcomeOfALostProposalIsUnknownWithoutALeader() {
         then(LOST);
         for (int i = 0; i < 100; i++) {
             script.add(_ -> Optional.empty());
@@ -259,7 +259,7 @@ class LeaderProposerTest {
 
     /** Without the withdrawal the first copy would bring back what has been removed since. */
     @Test
-    void whatIsStillOnItsWayIsWithdrawnBeforeItIsProposedAgain() {
+    void aProposalInFlightIsWithdrawnBeforeItIsRepeated() {
         script.add(changeSets -> {
             onTheWay.add(changeSets);
             return Optional.of(all(changeSets, LOST));
@@ -273,7 +273,7 @@ class LeaderProposerTest {
     }
 
     @Test
-    void whatCannotBeWithdrawnStaysUnknownAndIsNotProposedAgain() {
+    void aProposalThatCannotBeWithdrawnIsNotRepeated() {
         script.add(changeSets -> {
             onTheWay.add(changeSets);
             return Optional.of(all(changeSets, LOST));

@@ -58,7 +58,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void whoHasHeardOfALaterTermDoesNotCount() {
+    void aMemberWithALaterTermDoesNotCount() {
         var outcome = check.leadingTerm();
 
         answer("b", 4);
@@ -109,7 +109,7 @@ class LeadershipCheckTest {
     }
 
     @Test
-    void whoDoesNotLeadIsNotConfirmed() {
+    void aFollowerIsNotConfirmed() {
         log.leadingTerm = 0;
 
         assertThat(check.leadingTerm()).isCompletedWithValue(0L);

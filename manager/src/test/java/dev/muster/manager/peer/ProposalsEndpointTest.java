@@ -87,7 +87,7 @@ class ProposalsEndpointTest {
     }
 
     @Test
-    void whatArrivesAfterItsWithdrawalIsNotTaken() {
+    void refusesAProposalThatArrivesAfterItsWithdrawal() {
         assertThat(withdraw(7, "late")).isEmpty();
         assertThat(propose(7, "late")).isEqualTo(OutcomeCase.REFUSED);
         assertThat(taken).isEmpty();
@@ -112,7 +112,7 @@ class ProposalsEndpointTest {
     }
 
     @Test
-    void whatGetsNoOutcomeIsNotWithdrawn() throws InterruptedException {
+    void aProposalWithoutAnOutcomeIsNotWithdrawn() throws InterruptedException {
         slow = true;
         var proposal = Thread.ofVirtual().start(() -> propose(7, "stuck"));
         arrived.await();

@@ -36,14 +36,14 @@ class ResourcesTest {
     }
 
     @Test
-    void whatIsAskedForTwiceIsCountedTogether() {
+    void repeatedReservationsAreAddedUp() {
         var pool = new GenericPool(List.of(number("gpu", 3)));
         assertThat(pool.covers(List.of(number("gpu", 2), number("gpu", 2)))).isFalse();
         assertThat(pool.covers(List.of(number("none", 1)))).isFalse();
     }
 
     @Test
-    void whatIsNotReservedNeverCounts() {
+    void unreservedResourcesDoNotCount() {
         var node = Node.newBuilder()
                 .setDescription(NodeDescription.newBuilder()
                         .setResources(Resources.newBuilder().setNanoCpus(2).setMemoryBytes(10)))

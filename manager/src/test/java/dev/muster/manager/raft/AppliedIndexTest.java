@@ -12,7 +12,7 @@ class AppliedIndexTest {
     private final AppliedIndex applied = new AppliedIndex();
 
     @Test
-    void whatIsThereIsNotWaitedFor() throws InterruptedException {
+    void returnsAtOnceForAnAppliedIndex() throws InterruptedException {
         applied.reached(5);
 
         assertThat(applied.await(5, Duration.ZERO)).isTrue();
@@ -20,7 +20,7 @@ class AppliedIndexTest {
     }
 
     @Test
-    void whoWaitsGoesOnWithTheEntry() {
+    void aWaiterContinuesWhenTheEntryIsApplied() {
         var waiter = CompletableFuture.supplyAsync(() -> {
             try {
                 return applied.await(1000, LONG);

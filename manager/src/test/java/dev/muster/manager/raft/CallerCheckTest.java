@@ -98,7 +98,7 @@ class CallerCheckTest {
     }
 
     @Test
-    void whatRatisOffersAdministratorsIsForNobodyOutside() {
+    void refusesTheAdminCallsOfRatis() {
         var admin =
                 AdminProtocolServiceGrpc.newBlockingStub(caller.connection()).withDeadlineAfter(20, TimeUnit.SECONDS);
 

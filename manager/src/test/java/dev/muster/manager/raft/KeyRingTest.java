@@ -99,7 +99,7 @@ class KeyRingTest {
     }
 
     @Test
-    void whatAnOlderStateOfTheClusterSaysDoesNotCount() {
+    void ignoresAnOlderClusterState() {
         var ring = KeyRing.create(directory, Optional.empty(), random);
         var first = random.generateSeed(32);
         var second = random.generateSeed(32);

@@ -53,7 +53,7 @@ class ProposalQueueTest {
     }
 
     @Test
-    void whatIsProposedWhileEntriesAreOnTheirWaySharesTheNextOne() {
+    void waitingProposalsShareTheNextEntry() {
         propose("a");
         await("the first entry", () -> sent.size() == 1);
         propose("b");

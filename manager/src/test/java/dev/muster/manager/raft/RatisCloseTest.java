@@ -62,7 +62,7 @@ class RatisCloseTest {
     }
 
     @Test
-    void whatGoesWrongIsTold() {
+    void reportsAFailure() {
         assertThatThrownBy(() -> RatisClose.close(
                         () -> {
                             throw new IOException("no room");

@@ -66,7 +66,7 @@ class SealerTest {
     }
 
     @Test
-    void whatIsLargeIsSealedAsJavaWouldDoIt() throws GeneralSecurityException {
+    void largeDataIsSealedAsByJavasCipher() throws GeneralSecurityException {
         var library = NativeGcm.find();
         assumeTrue(library.isPresent(), "needs libcrypto.so.3");
         var secret = random.generateSeed(32);
@@ -87,7 +87,7 @@ class SealerTest {
     }
 
     @Test
-    void whatIsLargeOpensInItsPlaceOnly() {
+    void largeDataOpensOnlyWithItsOwnContext() {
         var plain = new byte[3 * NativeGcm.WORTH_BYTES];
         var sealed = sealer.seal(plain, PLACE);
         assertThat(sealer(key).open(sealed, PLACE)).isEqualTo(plain);

@@ -43,7 +43,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void whatIsReadIsWhatWasWritten() throws IOException {
+    void readsBackTheWrittenState() throws IOException {
         var state = state(3000);
         SnapshotFile.write(file, state, 4, 99, sealer, () -> false);
         var loaded = SnapshotFile.read(file, sealer);

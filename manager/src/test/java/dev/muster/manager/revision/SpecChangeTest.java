@@ -177,7 +177,7 @@ class SpecChangeTest {
     }
 
     @Test
-    void whatTasksAreMadeOfMakesThemOutdated() {
+    void aChangedTaskFieldMakesTasksOutdated() {
         assertThat(dirty(change(spec -> Specs.image(spec, "v2")), TaskState.TASK_RUNNING))
                 .isTrue();
         assertThat(dirty(

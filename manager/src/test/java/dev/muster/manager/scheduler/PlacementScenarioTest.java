@@ -69,7 +69,7 @@ class PlacementScenarioTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"memory", "cpus", "gpu", "port"})
-    void whatAStoppingTaskHoldsIsFreeOnceItHasEnded(String what) {
+    void aTasksResourcesAreFreeOnceItHasEnded(String what) {
         nodeWithGpu("n1");
         cluster.create(needing(Specs.replicated("a", 1), what));
         cluster.run(Duration.ofSeconds(3));

@@ -104,7 +104,7 @@ class SchedulerReconcilerTest {
     }
 
     @Test
-    void whatWantsItsHostGoesOnlyWhereItsOperatorAllowsIt() {
+    void aTaskWithHostAccessGoesOnlyToNodesThatAllowIt() {
         var spec = Specs.replicated("web", 1);
         spec.getTaskBuilder().getContainerBuilder().setPrivileged(true);
         node("one", node -> node);

@@ -102,7 +102,7 @@ class DependencyScenarioTest {
     }
 
     @Test
-    void whatIsNoLongerWaitedForHoldsNothingUp() {
+    void aRemovedDependencyDelaysNothing() {
         cluster.create(waiting(Specs.replicated("web", 1), "db", Condition.STARTED));
         cluster.settle();
         cluster.update("web", ServiceSpec.Builder::clearDependencies);

@@ -122,7 +122,7 @@ class TightUpdateScenarioTest {
     }
 
     @Test
-    void whatFitsNowhereCostsNoRunningTask() {
+    void anUpdateThatFitsNowhereStopsNoTask() {
         cluster.create(Specs.replicated("web", 3).setUpdate(startFirst()));
         cluster.run(Duration.ofSeconds(5));
         cluster.update("web", spec -> {

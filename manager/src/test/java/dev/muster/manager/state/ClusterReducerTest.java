@@ -191,7 +191,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void whatIsInUseStays() {
+    void anObjectInUseCannotBeDeleted() {
         deployWeb();
         reject(
                 changes().delete(state.secret("key").orElseThrow()),

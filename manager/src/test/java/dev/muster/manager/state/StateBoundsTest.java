@@ -102,7 +102,7 @@ class StateBoundsTest {
 
     /** Otherwise nobody could follow the advice in the refusal. */
     @Test
-    void whatLeadsToASmallerStateIsTakenThoughItGrowsForNow() {
+    void acceptsAChangeThatShrinksTheStateLater() {
         var task = Task.newBuilder()
                 .setId("t")
                 .setDesiredState(TaskState.TASK_RUNNING)

@@ -19,7 +19,7 @@ class TouchedPartTest {
             .build();
 
     @Test
-    void whatATaskGivesUpIsFree() {
+    void resourcesThatATaskReleasesAreFree() {
         var running = task(TaskState.TASK_RUNNING);
         assertThat(frees(running, task(TaskState.TASK_FAILED))).isTrue();
         assertThat(frees(running, null)).isTrue();

@@ -132,7 +132,7 @@ class UsageBookTest {
     }
 
     @Test
-    void whatATaskUsedIsKnownForAWhileAfterItHasEnded() {
+    void keepsATasksUsageForAWhileAfterItsEnd() {
         hear("node1", with(with(usage(1, 100), "a", 10, 100), "b", 20, 200), true);
         pass(30);
         hear("node1", with(usage(1, 100), "a", 11, 110), true);

@@ -51,7 +51,7 @@ class WriterTest {
     }
 
     @Test
-    void whatWasWrittenHasItsNewVersionAlsoWhenItIsGone() {
+    void aWrittenObjectHasItsNewVersionEvenIfDeletedSince() {
         var writer = new Writer(log, log.states(), () -> NOW);
         var created = writer.write("create", Config.class, (_, changes) -> {
             changes.create(config("a"));
@@ -78,7 +78,7 @@ class WriterTest {
     }
 
     @Test
-    void whatWasLeftAloneIsAsItWasRead() {
+    void anUnchangedObjectIsReturnedAsItWasRead() {
         var writer = new Writer(log, log.states(), () -> NOW);
         writer.commit("create", (_, changes) -> changes.create(config("a")));
         var stored = log.states().current().config("c1").orElseThrow();

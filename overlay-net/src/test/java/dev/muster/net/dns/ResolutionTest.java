@@ -74,7 +74,7 @@ final class ResolutionTest {
     }
 
     @Test
-    void whatNoNetworkKnowsIsLookedUpOutside() {
+    void unknownNamesAreForwarded() {
         for (var name : List.of("nas", "db", "example.org", "tasks.example.org", "7.7.7.7.in-addr.arpa")) {
             assertThat(ask(name, DnsClient.A, true, "front")).as(name).isEqualTo(new Resolution.Elsewhere());
             assertThat(ask(name, DnsClient.A, false, "front")).as(name).isEqualTo(new Resolution.Unknown());

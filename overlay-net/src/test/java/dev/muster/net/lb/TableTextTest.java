@@ -135,7 +135,7 @@ final class TableTextTest {
     }
 
     @Test
-    void whatIsClosedToContainersIsAnElement() {
+    void eachPortClosedToContainersIsASetElement() {
         var open = host(Balance.empty(), Map.of());
         var closed = new HostTable.State(
                 open.frame(),

@@ -63,7 +63,7 @@ final class WrittenTableTest {
     }
 
     @Test
-    void whatTheKernelRemembersIsNobodysChange() {
+    void theKernelsDynamicEntriesAreNoForeignChange() {
         var empty = print("", "");
         assertThat(print("", "\n\t\telements = { 10.0.1.20 . 80 . 4242 expires 2s816ms }"))
                 .isEqualTo(empty);

@@ -123,7 +123,7 @@ class ContainerRulesTest {
     }
 
     @Test
-    void whatNodesCanRunHasNoProblem() {
+    void acceptsSpecsThatNodesCanRun() {
         var spec = ContainerSpec.newBuilder()
                 .setStopSignal("SIGQUIT")
                 .addEnv("A=1")

@@ -54,7 +54,7 @@ class KnownTablesTest {
     }
 
     @Test
-    void whatIsKeptCountsAsSent() {
+    void aKeptTableCountsAsSent() {
         var known = KnownTables.of(table);
         var changed = new ArrayList<>(TablePart.cut(table).get(3).rows());
         changed.removeFirst();

@@ -115,7 +115,7 @@ class AgentExecTest {
     }
 
     @Test
-    void whatCannotRunEndsWithAShellsCode() throws Exception {
+    void aCommandThatCannotRunEndsWithAShellsExitCode() throws Exception {
         var end = next(order(command("no-such-command"))).getEnd();
         assertThat(end.getExitCode()).isEqualTo(127);
         assertThat(end.getError()).contains("not found in $PATH");

@@ -135,7 +135,7 @@ class ReachingManagersTest {
 
     /** With a stopped clock, only urgent messages are sent. */
     @Test
-    void whatATaskPassesThroughWaitsForWhatComesNext() throws Exception {
+    void anIntermediateStateIsSentWithTheNextOne() throws Exception {
         var now = new AtomicLong(Long.MAX_VALUE);
         var outbox = new StatusOutbox(now::get);
         outbox.offer("a", status(TaskState.TASK_PREPARING));

@@ -49,7 +49,7 @@ class ReturningAgentTest {
     }
 
     @Test
-    void whatItHasStaysIfTheNextLeaderSaysSo() {
+    void keepsItsAssignmentsIfTheNextLeaderConfirmsThem() {
         comeBack();
         assertThat(manager.known.getLast())
                 .isEqualTo(KnownTables.of(List.of(NINE.getSet())).messages());
@@ -74,7 +74,7 @@ class ReturningAgentTest {
 
     /** An earlier version does not know what an agent says. */
     @Test
-    void whatALeaderSendsInFullTakesThePlaceOfWhatItHas() {
+    void fullAssignmentsReplaceTheKeptOnes() {
         comeBack();
 
         manager.assign(

@@ -71,7 +71,7 @@ class TreesTest {
     }
 
     @Test
-    void whatIsReadIsWrittenWithOwnersLinksAndTimes() throws IOException {
+    void aCopyKeepsOwnersLinksAndTimes() throws IOException {
         Files.createDirectories(root.resolve("copy"));
         new TreeWriter(root, "/copy", Optional.empty()).write(new ByteArrayInputStream(read("/data", "data")));
         var copy = root.resolve("copy/data");

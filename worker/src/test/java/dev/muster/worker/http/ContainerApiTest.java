@@ -193,7 +193,7 @@ class ContainerApiTest {
     }
 
     @Test
-    void whoStopsAContainerHearsOfItsEndAndSoDoesWhoWaits() {
+    void stopAndWaitBothReturnWhenTheContainerEnds() {
         assertThat(client.post("/containers/web.1/kill?signal=odd", "").status())
                 .isEqualTo(400);
         assertThat(client.post("/containers/web.1/stop?t=0", "").status()).isEqualTo(204);

@@ -85,7 +85,7 @@ class UserImagesRealTest {
     }
 
     @Test
-    void whatIsSavedCanBeLoadedAgainWithoutItsRegistry() throws Exception {
+    void aSavedImageLoadsWithoutItsRegistry() throws Exception {
         ImageReference ref = pushed("moved");
         assertThat(hand.pull(ref, "linux/amd64", registry.auth(), PullProgress.ignored())
                         .news())

@@ -136,7 +136,7 @@ class DeliveryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cache-max-size=300k cache-max-file=2", "max-buffer-size=100k cache-max-size=1m"})
-    void whatIsLostIsCountedAndTold(String bound) throws Exception {
+    void lostLinesAreCountedAndReported(String bound) throws Exception {
         try (var server = new LogServer("syslog", "tcp");
                 var spool = open()) {
             prepare(spool, "syslog", bound + " syslog-address=" + server.url());

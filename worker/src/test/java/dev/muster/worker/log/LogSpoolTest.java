@@ -144,7 +144,7 @@ class LogSpoolTest {
 
     /** A character may fall on the place where a long line is cut. */
     @Test
-    void whatIsNoTextComesBackAsItWasWritten() throws Exception {
+    void binaryOutputIsReadBackUnchanged() throws Exception {
         byte[] written = ("x".repeat(16_383) + "é and \u0000 ").getBytes(StandardCharsets.UTF_8);
         written = Arrays.copyOf(written, written.length + 2);
         written[written.length - 2] = (byte) 0xfe;

@@ -54,7 +54,7 @@ class HeldPathTest {
     }
 
     @Test
-    void whatIsNotThereIsEmpty() throws IOException {
+    void aMissingPathIsEmpty() throws IOException {
         link("nowhere", "/" + temporary.getFileName() + "/name");
         for (String path : new String[] {"/missing", "/missing/name", "/name/below", "/nowhere"}) {
             assertThat(HeldPath.inRoot(root, path)).as(path).isEmpty();
@@ -96,7 +96,7 @@ class HeldPathTest {
     }
 
     @Test
-    void whatWasFoundStaysWhoeverTakesItsName() throws IOException {
+    void keepsItsFileWhenAnotherTakesTheName() throws IOException {
         try (var held = HeldPath.beneath(root, "etc").orElseThrow()) {
             Files.move(root.resolve("etc"), root.resolve("old"));
             link("etc", temporary.toString());

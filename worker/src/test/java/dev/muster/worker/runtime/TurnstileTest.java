@@ -23,7 +23,7 @@ class TurnstileTest {
     }
 
     @Test
-    void whoComesWaitsUntilSomebodyLeaves() throws InterruptedException {
+    void aStepWaitsUntilAnotherEnds() throws InterruptedException {
         var first = turnstile.enter();
         try (var _ = turnstile.enter()) {
             var third = another();
@@ -40,7 +40,7 @@ class TurnstileTest {
     }
 
     @Test
-    void whoHangsInsideHoldsUpNobody() throws InterruptedException {
+    void aHangingStepBlocksNoOther() throws InterruptedException {
         try (var _ = turnstile.enter();
                 var _ = turnstile.enter()) {
             now.addAndGet(Duration.ofSeconds(10).toNanos());

@@ -15,7 +15,7 @@ class InstalledScriptTest {
     private Path directory;
 
     @Test
-    void whatIsThereAndWholeIsNotWrittenAgain() throws IOException {
+    void doesNotRewriteAnIntactScript() throws IOException {
         Path file = directory.resolve("a.sh");
         assertThat(InstalledScript.of(file, "one").require()).isExecutable().hasContent("one");
         var before = FileTime.fromMillis(1000);

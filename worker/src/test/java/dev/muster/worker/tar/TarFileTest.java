@@ -55,7 +55,7 @@ class TarFileTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBackAndUnderstoodByTar() throws Exception {
+    void aWrittenArchiveIsReadBackAlsoByTar() throws Exception {
         for (long seed = 0; seed < 200; seed++) {
             Map<String, byte[]> files = randomFiles(new Random(seed));
             Path archive = write(files);

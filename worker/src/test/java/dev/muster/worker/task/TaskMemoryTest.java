@@ -73,7 +73,7 @@ class TaskMemoryTest {
 
     /** They are writable, as with Docker, and would otherwise fill the host's own memory. */
     @Test
-    void whatAContainerWritesToItsNetworkFilesIsBounded() throws Exception {
+    void networkFilesHaveASizeLimit() throws Exception {
         var task = task(1, TASK_RUNNING, container().build());
 
         var hosts = bind(prepared(task), "/etc/hosts");

@@ -25,7 +25,7 @@ class KeptVolumesTest {
     }
 
     @Test
-    void whatHasContentOnThisHostAloneCounts() throws IOException {
+    void listsVolumesWhoseContentIsOnlyOnThisHost() throws IOException {
         volume("db", Map.of(), false, true);
         volume("empty", Map.of(), false, false);
         volume("unnamed", Map.of(), true, true);

@@ -106,7 +106,7 @@ class LocalVolumesTest {
     /** Otherwise neither a waiting task nor the daemon could be stopped while another task's server is gone. */
     @Test
     @Timeout(20)
-    void whoWaitsForAVolumeCanBeInterrupted() throws Exception {
+    void waitingForAVolumeCanBeInterrupted() throws Exception {
         var entered = new CountDownLatch(1);
         var over = new CountDownLatch(1);
         var slow = named("slow", Map.of());

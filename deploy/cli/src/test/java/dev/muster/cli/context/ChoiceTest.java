@@ -46,7 +46,7 @@ class ChoiceTest {
                         | DOCKER_CONTEXT=default                          => unix:///run/muster/muster.sock
                         | OTHER=                                          => unix:///context-used
         """)
-    void whatIsSaidNearerToTheCommandWins(String said, String address) {
+    void theMoreSpecificSettingWins(String said, String address) {
         String[] parts = said.split("\\|", 2);
         Map<String, String> environment = new HashMap<>();
         for (String variable : parts[1].strip().split(" +", -1)) {

@@ -101,7 +101,7 @@ class StackProgressTest {
     }
 
     @Test
-    void whatRunsLongAlreadyIsNotWatchedAgain() {
+    void doesNotMonitorTasksThatHaveRunLongEnough() {
         Course old = new Course("s_old", true);
         look(old, snapshot("", RUNNING.replace("TASK_RUNNING }", "TASK_RUNNING timestamp { seconds: 99 } }")), 0);
         assertThat(old.done()).isFalse();

@@ -73,7 +73,7 @@ class CertificateFilesTest {
     }
 
     @Test
-    void whatCannotBeUsedFromTheStartIsToldAtOnce() {
+    void unusableFilesFailAtTheStart() {
         assertThat(inUse()).isEmpty();
         assertThat(files.problem()).contains("there is no file " + certificate, "has one that the cluster has signed");
     }

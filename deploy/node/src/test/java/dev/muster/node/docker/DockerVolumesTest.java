@@ -81,7 +81,7 @@ class DockerVolumesTest {
         {"Name":"ok","Driver":"rexray"}                | 501
         {"Name":"ok","ClusterVolumeSpec":{}}           | 501
         """)
-    void whatCannotBeMadeIsRefused(String body, int status) throws IOException {
+    void refusesInvalidVolumes(String body, int status) throws IOException {
         assertThat(api.ask("POST", "/volumes/create", body).status()).isEqualTo(status);
         assertThat(list("{}")).isEqualTo("200 {\"Volumes\":[],\"Warnings\":[]}");
     }
@@ -101,7 +101,7 @@ class DockerVolumesTest {
     }
 
     @Test
-    void whatTasksUseStays() throws IOException {
+    void keepsVolumesThatTasksUse() throws IOException {
         api.ask("POST", "/volumes/create", "{\"Name\":\"data\"}");
         api.ask("POST", "/volumes/create", "{\"Name\":\"old\"}");
         Files.writeString(directory.resolve("volumes/old/_data/file"), "12345");

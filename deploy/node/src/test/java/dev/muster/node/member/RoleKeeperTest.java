@@ -196,7 +196,7 @@ class RoleKeeperTest {
     }
 
     @Test
-    void whatAManagerLeftBehindGoesWithTheRole() {
+    void aFormerManagersFilesAreRemoved() {
         manager.left = true;
         told(NodeRole.ROLE_WORKER, false);
         start();

@@ -142,7 +142,7 @@ class OpenIdTest {
     }
 
     @Test
-    void whoIsInNoGroupThatCountsStaysOutside() {
+    void aUserWithoutAMappedGroupIsRefused() {
         provider.claims = token -> token.claim("groups", List.of("staff"));
         isRefused("ann is in no group that has a role here");
     }

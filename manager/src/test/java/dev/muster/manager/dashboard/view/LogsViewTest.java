@@ -59,7 +59,7 @@ class LogsViewTest {
     }
 
     @Test
-    void whatCannotBeReadIsSaid() {
+    void reportsAnInvalidQuery() {
         assertThat(view(Map.of()).say().sentence()).isEqualTo("Whose lines do you want to read?");
         assertThat(view(Map.of("task", List.of("web.9"))).say().sentence()).isEqualTo("There is no task web.9.");
         LogsView bad = view(Map.of("service", List.of("web"), "q", List.of("/a(b/")));

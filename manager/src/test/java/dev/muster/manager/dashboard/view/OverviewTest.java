@@ -85,7 +85,7 @@ class OverviewTest {
     }
 
     @Test
-    void whatOnlyOneNodeCanRunIsKnownBeforeItFails() {
+    void warnsOfAServiceThatOnlyOneNodeCanRun() {
         cluster.nodes(3);
         cluster.create(Specs.replicated("web", 2));
         assertThat(Spare.of(cluster.state()).kind()).isNotIn(Spare.Kind.PINNED, Spare.Kind.FULL, Spare.Kind.ALONE);

@@ -74,7 +74,7 @@ class FormsTest {
     }
 
     @Test
-    void whatIsHiddenCanBeSentAndIsNeverWritten() throws JsonProcessingException {
+    void aHiddenFieldIsReadButNeverWritten() throws JsonProcessingException {
         var secret = ClusterForms.SECRET.read(json("{'Name':'a','Data':'c2VjcmV0'}"), "");
 
         assertThat(secret.getData()).isEqualTo(ByteString.copyFromUtf8("secret"));

@@ -14,7 +14,7 @@ class FaultSimulationTest {
     private static final int FEWEST_ENTRIES = 25;
 
     @Test
-    void whateverFailsPromisesAreKeptAndHealedClustersConverge() throws InterruptedException {
+    void invariantsHoldUnderFaultsAndHealedClustersConverge() throws InterruptedException {
         try (var _ = Quiet.begin()) {
             var failures = new ArrayList<String>();
             var entries = new ArrayList<Integer>();

@@ -296,7 +296,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
     }
 
     @Test
-    void whatIsMountedBelowAReadOnlyBindIsReadOnlyTooUnlessToldOtherwise() throws IOException, InterruptedException {
+    void submountsOfAReadOnlyBindAreReadOnlyByDefault() throws IOException, InterruptedException {
         Path upper = Files.createDirectories(temporary.resolve("upper"));
         Path lower = Files.createDirectories(upper.resolve("lower"));
         Mounts.mount("below", lower, "tmpfs", 0, "");

@@ -27,7 +27,7 @@ class FailureTextTest {
         OCI runtime create failed: runc create failed: unable to start container process: exec: "/run.sh": permission denied: unknown | exec: "/run.sh": permission denied
         snapshot a does not exist: not found | snapshot a does not exist: not found
         """)
-    void whoPassedItOnIsLeftOut(String words, String reason) {
+    void leavesOutThePrefixesOfIntermediateLayers(String words, String reason) {
         assertThat(FailureText.reason(words)).isEqualTo(reason);
     }
 }

@@ -80,7 +80,7 @@ class RootFilesTest {
     }
 
     @Test
-    void whatIsNoFileIsNotRead() throws IOException {
+    void readsOnlyRegularFiles() throws IOException {
         Files.createDirectories(upper.resolve("etc/passwd"));
         try (var files = files()) {
             assertThat(files.text("/etc/passwd")).isEmpty();
