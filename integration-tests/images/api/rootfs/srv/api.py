@@ -29,8 +29,8 @@ SECRETS = Path(os.environ.get("API_SECRETS", "/run/secrets"))
 DATABASE = os.environ.get("DB_HOST", "database")
 DATABASE_USER = os.environ.get("DB_USER", "postgres")
 SECRET_NAMES = ("db_password", "jwt_secret")
-LARGEST_BODY = 64 * 1024
-MOST_CONNECTIONS = 64
+MAX_BODY = 64 * 1024
+MAX_CONNECTIONS = 64
 CREATE = "CREATE TABLE IF NOT EXISTS rows (id serial PRIMARY KEY, body text NOT NULL, writer text NOT NULL)"
 
 
@@ -114,9 +114,9 @@ class Handler(BaseHTTPRequestHandler):
             self.close_connection = True
             self.answer(411, "a Content-Length is needed\n")
             return
-        if not 0 <= length <= LARGEST_BODY:
+        if not 0 <= length <= MAX_BODY:
             self.close_connection = True
-            self.answer(413, f"at most {LARGEST_BODY} bytes\n")
+            self.answer(413, f"at most {MAX_BODY} bytes\n")
             return
         body = self.rfile.read(length).decode("utf-8", "replace")
         if self.path.split("?")[0] != "/rows":
@@ -148,7 +148,7 @@ class Handler(BaseHTTPRequestHandler):
 class Server(ThreadingHTTPServer):
     daemon_threads = True
     request_queue_size = 128
-    room = threading.BoundedSemaphore(MOST_CONNECTIONS)
+    room = threading.BoundedSemaphore(MAX_CONNECTIONS)
 
     def server_bind(self):
         # The library's own also looks the host's name up in DNS, which may take seconds and serves nothing here.

@@ -9,7 +9,7 @@ import { arrive, enter, escaped, proof, refusal, showBack, showGone, showLogin }
 /** @type {{ morph(old: Element, html: string, options: object): void }} */
 const morpher = /** @type {any} */ (globalThis).Idiomorph;
 const PULSE_MS = 2000;
-const LONGEST_PAUSE_MS = 15000;
+const MAX_PAUSE_MS = 15000;
 
 let tag = '';
 let failures = 0;
@@ -105,7 +105,7 @@ async function refresh() {
   } finally {
     clearTimeout(limit);
   }
-  const pause = failures ? Math.min(LONGEST_PAUSE_MS, 1000 * 2 ** (failures - 1)) : PULSE_MS;
+  const pause = failures ? Math.min(MAX_PAUSE_MS, 1000 * 2 ** (failures - 1)) : PULSE_MS;
   next = setTimeout(() => { if (!document.hidden) refresh(); }, pause);
 }
 

@@ -1,7 +1,7 @@
 // Fills a page's log lists, and follows the logs while the page is visible.
 // @ts-check
 
-const MOST_LINES = 5000;
+const MAX_LINES = 5000;
 const LANES = 8;
 const CUT_SECONDS = 10;
 const DAY_SECONDS = 86400;
@@ -190,7 +190,7 @@ function begin(list, lines) {
  */
 function settle(list) {
   if (list.id !== 'log') return;
-  while (list.childElementCount > MOST_LINES) {
+  while (list.childElementCount > MAX_LINES) {
     list.children[1].remove();
     log.older = true;
   }
@@ -274,7 +274,7 @@ async function readOlder() {
     seam(first);
     list.scrollTop += list.scrollHeight - height;
     for (const line of page) if (line.place && line.place > oldest) put(list, row(line, true));
-    while (list.childElementCount > MOST_LINES) {
+    while (list.childElementCount > MAX_LINES) {
       list.lastElementChild?.remove();
       log.newer = true;
     }

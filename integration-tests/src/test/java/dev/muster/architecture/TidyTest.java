@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
  * that exceeds a size limit is listed in {@code tidy-exceptions.txt} with its size; the list may only shrink.
  */
 class TidyTest {
-    private static final int LONGEST_FILE = 400;
-    private static final int LONGEST_METHOD = 70;
+    private static final int MAX_FILE = 400;
+    private static final int MAX_METHOD = 70;
     private static final Pattern BANNED_TYPE =
             Pattern.compile("(Abstract|Base)[A-Z].*|.*(Impl|Utils?|Helpers?|Info|Data)|(Common|Misc)[A-Z]?.*");
     private static final Set<String> BANNED_PACKAGES = Set.of("util", "utils", "common", "helper", "helpers", "misc");
@@ -68,13 +68,13 @@ class TidyTest {
         Map<String, Integer> tooLong = new TreeMap<>();
         for (Path file : files) {
             int lines = (int) SourceTree.lines(file).lines().count();
-            if (lines > LONGEST_FILE) {
+            if (lines > MAX_FILE) {
                 tooLong.put(name(file), lines);
             }
         }
         for (CompilationUnitTree unit : SourceTree.parse(files)) {
             methods(unit).forEach((method, lines) -> {
-                if (lines > LONGEST_METHOD) {
+                if (lines > MAX_METHOD) {
                     tooLong.put(name(Path.of(unit.getSourceFile().toUri())) + "#" + method, lines);
                 }
             });
@@ -83,7 +83,7 @@ class TidyTest {
                 .map(e -> e.getKey() + " " + e.getValue())
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(found)
-                .as("longer than %d lines a file, %d a method", LONGEST_FILE, LONGEST_METHOD)
+                .as("longer than %d lines a file, %d a method", MAX_FILE, MAX_METHOD)
                 .isEqualTo(exceptions());
     }
 

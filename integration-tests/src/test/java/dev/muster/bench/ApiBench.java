@@ -30,7 +30,7 @@ final class ApiBench {
 
     private static final int WARM_UP = 10;
     private static final long PAUSE_NANOS = 200_000_000;
-    private static final long MOST_PAUSES = 3000;
+    private static final long MAX_PAUSES = 3000;
 
     private final String name;
     private final Path socket;
@@ -52,7 +52,7 @@ final class ApiBench {
         inParallel(services, number -> create(number, tasks / services));
         int expected = tasks / services * services;
         for (long pauses = 0; size("/tasks") < expected; pauses++) {
-            if (pauses > MOST_PAUSES) {
+            if (pauses > MAX_PAUSES) {
                 throw new IOException(name + " has " + size("/tasks") + " of " + expected + " tasks");
             }
             LockSupport.parkNanos(PAUSE_NANOS);

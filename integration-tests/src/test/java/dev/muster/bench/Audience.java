@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * event of a config.
  */
 final class Audience implements AutoCloseable {
-    private static final long MOST_SECONDS = 30;
+    private static final long MAX_SECONDS = 30;
 
     private final int number;
     private final Pattern named;
@@ -82,7 +82,7 @@ final class Audience implements AutoCloseable {
     List<Long> heard(String config) throws IOException, InterruptedException {
         List<Long> times = new ArrayList<>();
         while (times.size() < number) {
-            Long time = queue(config).poll(MOST_SECONDS, TimeUnit.SECONDS);
+            Long time = queue(config).poll(MAX_SECONDS, TimeUnit.SECONDS);
             if (time == null) {
                 throw new IOException("only " + times.size() + " of " + number + " clients heard of " + config);
             }

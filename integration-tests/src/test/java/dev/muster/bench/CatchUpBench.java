@@ -39,7 +39,7 @@ final class CatchUpBench {
     private static final int FILLERS = 4;
     private static final Duration PAUSE = Duration.ofMillis(5);
     private static final Duration LOOK = Duration.ofMillis(100);
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final LongSupplier nanoClock;
     private final PrintStream out;
@@ -86,8 +86,8 @@ final class CatchUpBench {
         long begin = nanoClock.getAsLong();
         Thread joining = Thread.ofPlatform().start(() -> join(join));
         while (!reachable()) {
-            if (nanoClock.getAsLong() - begin > PATIENCE.toNanos()) {
-                throw new IllegalStateException("the new manager has not caught up within " + PATIENCE);
+            if (nanoClock.getAsLong() - begin > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("the new manager has not caught up within " + TIMEOUT);
             }
             LockSupport.parkNanos(LOOK.toNanos());
         }

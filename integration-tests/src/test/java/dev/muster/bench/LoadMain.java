@@ -16,12 +16,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * HTTP clients that count failed requests: {@code LoadMain NAME STOP-FILE LEAST-REQUESTS new|both PORT HOST…}. Each
+ * HTTP clients that count failed requests: {@code LoadMain NAME STOP-FILE MIN-REQUESTS new|both PORT HOST…}. Each
  * host has a client that opens a connection for each request, and with "both" one that keeps its connection. They end
  * when the file exists and enough requests are done.
  */
 public final class LoadMain {
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
     private static final long LATE_MILLIS = 900;
     private static final byte[] REQUEST = "HEAD / HTTP/1.1\r\nHost: bench\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -100,8 +100,8 @@ public final class LoadMain {
             }
             socket.close();
             socket = new Socket();
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.connect(address, PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(address, TIMEOUT_MILLIS);
             exchange();
         }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class SimulatedNodesMain {
     private static final int PORTS = 100;
     private static final int FIRST_PORT = 21_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(1);
 
     private SimulatedNodesMain() {}
@@ -37,7 +37,7 @@ public final class SimulatedNodesMain {
         try {
             for (int i = 1; i <= Integer.parseInt(args[0]); i++) {
                 var identity = enrollment.enroll(
-                        List.of(args[2]), System.getenv("TOKEN"), Availability.AVAILABILITY_PAUSE, PATIENCE);
+                        List.of(args[2]), System.getenv("TOKEN"), Availability.AVAILABILITY_PAUSE, TIMEOUT);
                 var channel =
                         ManagerChannel.open(args[2], new TlsContexts(identity, InstantSource.system()).client(), loops);
                 nodes.add(SimulatedNode.connect(channel, "simulated-" + i));
@@ -62,7 +62,7 @@ public final class SimulatedNodesMain {
         long begin = System.nanoTime();
         api.call("POST", "/services/create", "application/json", spec.getBytes(StandardCharsets.UTF_8));
         while (!nodes.stream().allMatch(node -> node.hasHeardOf(name))) {
-            if (System.nanoTime() - begin > PATIENCE.toNanos()) {
+            if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
                 throw new IOException("port " + port + " does not reach all simulated nodes");
             }
             LockSupport.parkNanos(POLL.toNanos());

@@ -41,7 +41,7 @@ final class StartBench {
     private static final double QUIET_SHARE = 0.8;
 
     private static final long QUIET_NANOS = 1_500_000_000;
-    private static final Duration LONGEST_SETTLING = Duration.ofSeconds(20);
+    private static final Duration MAX_SETTLING = Duration.ofSeconds(20);
 
     private final InstantSource clock;
     private final LongSupplier nanoClock;
@@ -171,7 +171,7 @@ final class StartBench {
      */
     private void settle() throws IOException {
         long begin = nanoClock.getAsLong();
-        while (nanoClock.getAsLong() - begin < LONGEST_SETTLING.toNanos()) {
+        while (nanoClock.getAsLong() - begin < MAX_SETTLING.toNanos()) {
             long[] before = ProcessorTime.read();
             LockSupport.parkNanos(QUIET_NANOS);
             if (ProcessorTime.idleShare(before, ProcessorTime.read()) >= QUIET_SHARE) {

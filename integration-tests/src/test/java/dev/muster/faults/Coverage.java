@@ -13,10 +13,10 @@ import java.util.stream.IntStream;
  * snapshot on each manager. Create it before the round. Not thread-safe.
  */
 final class Coverage {
-    private static final long FEWEST_WRITES = 200;
+    private static final long MIN_WRITES = 200;
 
     /** A manager may be away for most of the round. */
-    private static final long FEWEST_WRITES_OF_A_MANAGER = 10;
+    private static final long MIN_WRITES_OF_A_MANAGER = 10;
 
     private static final Duration COMMAND = Duration.ofSeconds(30);
 
@@ -37,7 +37,7 @@ final class Coverage {
     /** The required cases that a round did not cover; empty if it covered all. */
     List<String> missing(FaultRound.Outcome outcome) {
         List<String> missing = new ArrayList<>();
-        if (outcome.written() < FEWEST_WRITES) {
+        if (outcome.written() < MIN_WRITES) {
             missing.add("only " + outcome.written() + " writes were acknowledged");
         }
         Arrays.stream(Fault.values())
@@ -45,7 +45,7 @@ final class Coverage {
                 .forEach(fault -> missing.add(fault + " did not come"));
         for (int manager = 1; manager <= before.size(); manager++) {
             long written = outcome.writtenThrough().getOrDefault(manager, 0L);
-            if (written < FEWEST_WRITES_OF_A_MANAGER) {
+            if (written < MIN_WRITES_OF_A_MANAGER) {
                 missing.add("only " + written + " writes were acknowledged by manager " + manager);
             }
             if (newestSnapshot(manager) <= before.get(manager - 1)) {

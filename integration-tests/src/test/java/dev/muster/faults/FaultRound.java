@@ -26,7 +26,7 @@ final class FaultRound {
     private static final Duration WHOLE = Duration.ofSeconds(60);
 
     /** A write that was under way when the load ended may still take effect: a manager retries for 15 s. */
-    private static final int MOST_LOOKS = 12;
+    private static final int MAX_LOOKS = 12;
 
     /**
      * @param wrong what breaks a promise; empty if all is well
@@ -159,7 +159,7 @@ final class FaultRound {
         try {
             List<Judgement.FinalState> looks = new ArrayList<>();
             var last = look();
-            for (int i = 1; i < MOST_LOOKS && !agree(last); i++) {
+            for (int i = 1; i < MAX_LOOKS && !agree(last); i++) {
                 looks.addAll(last);
                 pause(Duration.ofSeconds(2));
                 last = look();

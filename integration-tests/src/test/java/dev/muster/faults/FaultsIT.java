@@ -18,7 +18,7 @@ class FaultsIT {
     private static final Duration FAULTS = Duration.ofSeconds(62);
 
     /** Faults are random: sometimes a round misses a case, or leaves a manager no time to write. */
-    private static final int MOST_ROUNDS = 3;
+    private static final int MAX_ROUNDS = 3;
 
     @Test
     void acknowledgedWritesExistOnceAndInOneOrder(TestCluster cluster) throws InterruptedException {
@@ -27,7 +27,7 @@ class FaultsIT {
         var coverage = new Coverage(cluster.dir(), MANAGERS);
         List<String> missing = List.of();
         try (var managers = new ManagerSockets(cluster.dir(), MANAGERS)) {
-            for (int round = 1; round <= MOST_ROUNDS; round++) {
+            for (int round = 1; round <= MAX_ROUNDS; round++) {
                 missing = coverage.missing(round(round, cluster, hosts, managers));
                 if (missing.isEmpty()) {
                     return;
@@ -35,7 +35,7 @@ class FaultsIT {
             }
         }
         assertThat(missing)
-                .as("time limit: left out by each of %d rounds; the last", MOST_ROUNDS)
+                .as("time limit: left out by each of %d rounds; the last", MAX_ROUNDS)
                 .isEmpty();
     }
 

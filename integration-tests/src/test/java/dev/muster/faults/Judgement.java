@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  */
 final class Judgement {
     /** Far more than correct histories of a few hundred operations need, and only seconds of work. */
-    private static final long MOST_STEPS = 3_000_000;
+    private static final long MAX_STEPS = 3_000_000;
 
     /** If everything in a cluster is wrong, there is no need to report every config. */
-    private static final int MOST_FAULTS = 20;
+    private static final int MAX_FAULTS = 20;
 
     /** What one manager showed in the end, and when it was asked. */
     record FinalState(int manager, List<StoredConfig> configs, long invokedNanos, long returnedNanos) {
@@ -61,11 +61,11 @@ final class Judgement {
             judgement.historyIsLinearizable(name, history);
         });
         int all = judgement.faults.size();
-        return all <= MOST_FAULTS
+        return all <= MAX_FAULTS
                 ? judgement.faults
                 : Stream.concat(
-                                judgement.faults.stream().limit(MOST_FAULTS),
-                                Stream.of("and " + (all - MOST_FAULTS) + " more"))
+                                judgement.faults.stream().limit(MAX_FAULTS),
+                                Stream.of("and " + (all - MAX_FAULTS) + " more"))
                         .toList();
     }
 
@@ -185,7 +185,7 @@ final class Judgement {
     }
 
     private void historyIsLinearizable(String name, List<Interval<ConfigOperation>> history) {
-        switch (new LinearizabilityChecker<>(new ConfigModel(), MOST_STEPS).check(history)) {
+        switch (new LinearizabilityChecker<>(new ConfigModel(), MAX_STEPS).check(history)) {
             case Linearization.Found<ConfigOperation> _ -> {
                 // The history is linearizable.
             }

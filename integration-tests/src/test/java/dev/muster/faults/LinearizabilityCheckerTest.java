@@ -22,7 +22,7 @@ class LinearizabilityCheckerTest {
         ADD
     }
 
-    private static final long MOST_STEPS = 1_000_000;
+    private static final long MAX_STEPS = 1_000_000;
 
     /** Starts with 0. */
     private static final Model<Integer, Op> REGISTER = new Model<>() {
@@ -56,7 +56,7 @@ class LinearizabilityCheckerTest {
     }
 
     private Linearization<Op> check() {
-        return new LinearizabilityChecker<>(REGISTER, MOST_STEPS).check(history);
+        return new LinearizabilityChecker<>(REGISTER, MAX_STEPS).check(history);
     }
 
     private void isRight() {
@@ -225,6 +225,6 @@ class LinearizabilityCheckerTest {
             add(1 << (i % 20), 0, 100);
         }
         read(-1, 0, 100);
-        assertThat(check()).isEqualTo(new Linearization.Undecided<Op>(MOST_STEPS));
+        assertThat(check()).isEqualTo(new Linearization.Undecided<Op>(MAX_STEPS));
     }
 }

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 
 /** HTTP itself: request lines, headers, bodies by length and in chunks, several requests on one connection. */
 final class HttpSubjects {
-    private static final int LARGEST_BODY = 1000;
+    private static final int MAX_BODY = 1000;
 
     /**
      * Inputs with more folded header lines are left out. Netty copies a header's value for each fold, which is quadratic, and has no setting to
      * refuse them. Only the size limit of the headers bounds that cost.
      */
-    private static final int MOST_FOLDS = 200;
+    private static final int MAX_FOLDS = 200;
 
     private static final Pattern FOLD = Pattern.compile("\n[ \t]");
 
@@ -66,7 +66,7 @@ final class HttpSubjects {
 
     /** However a network cuts what is sent, the answers are the same. */
     private static boolean accepts(String sent) {
-        if (FOLD.matcher(sent).results().count() > MOST_FOLDS) {
+        if (FOLD.matcher(sent).results().count() > MAX_FOLDS) {
             return false;
         }
         String answers = answers(sent, Math.max(1, sent.length()));
@@ -93,7 +93,7 @@ final class HttpSubjects {
         String said = exchange.pathParameter("id")
                 + exchange.queryAll("q")
                 + exchange.header("Accept").orElse("")
-                + exchange.bodyBytes(LARGEST_BODY).length;
+                + exchange.bodyBytes(MAX_BODY).length;
         exchange.respond(200, "text/plain", said.getBytes(StandardCharsets.UTF_8));
     }
 }

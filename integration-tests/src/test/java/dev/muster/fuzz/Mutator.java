@@ -12,10 +12,10 @@ import java.util.random.RandomGenerator;
  * numbers at limits, odd characters, long runs, deep nesting. Immutable; all randomness comes from the argument.
  */
 final class Mutator {
-    private static final int MOST_CHANGES = 5;
+    private static final int MAX_CHANGES = 5;
 
     /** The maximum length of a text: longer texts find no further bugs. */
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_LENGTH = 64 * 1024;
 
     /** Numbers at which a type, or a limit of ours, ends; and other ways to write numbers. */
     private static final List<String> NUMBERS =
@@ -139,9 +139,9 @@ final class Mutator {
     /** An example that is changed a few times, or now and then as it is. */
     String input(RandomGenerator random) {
         String text = any(examples, random);
-        for (int changes = random.nextInt(MOST_CHANGES); changes > 0; changes--) {
+        for (int changes = random.nextInt(MAX_CHANGES); changes > 0; changes--) {
             String changed = change(text, random);
-            text = changed.length() > LONGEST ? text : changed;
+            text = changed.length() > MAX_LENGTH ? text : changed;
         }
         return text;
     }
@@ -183,7 +183,7 @@ final class Mutator {
     /** Usually a small number, but sometimes large enough to reach a parser's limits. */
     private static int many(String text, RandomGenerator random) {
         int times = 1 + random.nextInt(1 << random.nextInt(random.nextInt(8) == 0 ? 14 : 5));
-        return Math.min(times, LONGEST / (text.length() + 1) + 1);
+        return Math.min(times, MAX_LENGTH / (text.length() + 1) + 1);
     }
 
     private static String between(Part part) {

@@ -12,8 +12,8 @@ import java.util.function.Function;
  * @param property throws if it does not hold
  */
 record Subject(String name, List<String> examples, long most, long mostForCharacter, Property property) {
-    private static final long MOST = 1 << 20;
-    private static final long MOST_FOR_CHARACTER = 2000;
+    private static final long MAX = 1 << 20;
+    private static final long MAX_FOR_CHARACTER = 2000;
 
     /** What is tried with each input. */
     @FunctionalInterface
@@ -27,7 +27,7 @@ record Subject(String name, List<String> examples, long most, long mostForCharac
     }
 
     static Subject of(String name, Property property, String... examples) {
-        return new Subject(name, List.of(examples), MOST, MOST_FOR_CHARACTER, property);
+        return new Subject(name, List.of(examples), MAX, MAX_FOR_CHARACTER, property);
     }
 
     /** The same, with more room. */

@@ -16,15 +16,15 @@ final class Trials {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** An input is read in microseconds; the first ones take longer, until the code is compiled. */
-    private static final long MOST_CPU_NANOS = 2_000_000_000;
+    private static final long MAX_CPU_NANOS = 2_000_000_000;
 
     private static final Duration PULSE = Duration.ofSeconds(1);
 
     /** An input that is still running after this many pulses counts as endless. */
-    private static final int PATIENCE = 30;
+    private static final int TIMEOUT = 30;
 
     /** One fault can show in every second input. */
-    private static final int MOST_FINDINGS = 20;
+    private static final int MAX_FINDINGS = 20;
 
     private static final int SHORTENINGS = 3000;
 
@@ -67,7 +67,7 @@ final class Trials {
             progress.accept(now);
             same = now == before ? same + 1 : 0;
             before = now;
-            if (same == PATIENCE) {
+            if (same == TIMEOUT) {
                 var endless = new AssertionError("it does not end");
                 endless.setStackTrace(reader.getStackTrace());
                 var finding = new Finding(subject.name(), now, trials.input(now), endless);
@@ -82,7 +82,7 @@ final class Trials {
     }
 
     private void tryAll(long first, long inputs) {
-        for (long next = first; next < first + inputs && findings.size() < MOST_FINDINGS; next++) {
+        for (long next = first; next < first + inputs && findings.size() < MAX_FINDINGS; next++) {
             seed = next;
             String input = input(next);
             try {
@@ -108,7 +108,7 @@ final class Trials {
         if (bytes > subject.most() + subject.mostForCharacter() * input.length()) {
             throw new AssertionError("takes " + bytes + " bytes for " + input.length() + " characters");
         }
-        if (cpuNanos > MOST_CPU_NANOS) {
+        if (cpuNanos > MAX_CPU_NANOS) {
             throw new AssertionError("takes " + cpuNanos / 1_000_000 + " ms of processor time");
         }
         return accepts;

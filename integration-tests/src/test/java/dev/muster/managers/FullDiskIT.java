@@ -22,7 +22,7 @@ class FullDiskIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SMALL = 1;
     private static final int OTHER = 2;
-    private static final int MOST_WRITES = 100;
+    private static final int MAX_WRITES = 100;
 
     private final TestCluster cluster;
     private final SwarmView swarm;
@@ -94,7 +94,7 @@ class FullDiskIT {
     void aFollowerWithoutAnyStopsAndSaysWhy() {
         type(SMALL, "cat /dev/zero >" + directory + "/rest");
         // The space that Ratis has preallocated takes some more writes.
-        for (int number = 1; number <= MOST_WRITES && swarm.managers(OTHER).contains(SMALL); number++) {
+        for (int number = 1; number <= MAX_WRITES && swarm.managers(OTHER).contains(SMALL); number++) {
             write(OTHER, "full-" + number, 400_000);
         }
         Eventually.within(SOON, () -> assertThat(swarm.nodes(OTHER)).contains(ready(SMALL, "Unreachable")));

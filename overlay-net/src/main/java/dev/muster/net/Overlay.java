@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public final class Overlay implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Overlay.class.getName());
 
-    private static final int MOST_NAMED_HOSTS = 100;
+    private static final int MAX_NAMED_HOSTS = 100;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Losses losses = new Losses();
@@ -183,7 +183,7 @@ public final class Overlay implements AutoCloseable {
                 .mergeFrom(host.describe())
                 .addAllSilentHosts(probes.silent().stream()
                         .sorted()
-                        .limit(MOST_NAMED_HOSTS)
+                        .limit(MAX_NAMED_HOSTS)
                         .toList())
                 .build();
     }

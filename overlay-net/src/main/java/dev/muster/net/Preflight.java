@@ -34,7 +34,7 @@ import java.util.function.Function;
  */
 final class Preflight {
     /** The smallest MTU that IPv6, and most of the Internet, requires (RFC 8200). */
-    private static final int LEAST_MTU = 1280;
+    private static final int MIN_MTU = 1280;
 
     private static final int VXLAN_OVERHEAD = 50;
     private static final String BRIDGE_SETTINGS = "bridge/bridge-nf-call-iptables";
@@ -167,7 +167,7 @@ final class Preflight {
                         "address",
                         "No link of this host has the data path address " + config.underlayAddress() + ".",
                         "Choose an address of this host (--data-path-addr).");
-            } else if (mtu.get() - VXLAN_OVERHEAD < LEAST_MTU) {
+            } else if (mtu.get() - VXLAN_OVERHEAD < MIN_MTU) {
                 warning(
                         "mtu",
                         "The data path's MTU is " + mtu.get() + ": overlay networks have "

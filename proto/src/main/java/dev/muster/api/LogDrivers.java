@@ -21,7 +21,7 @@ final class LogDrivers {
             "kern user mail daemon auth syslog lpr news uucp cron authpriv ftp ntp audit alert clock local0 local1 local2 local3 local4 local5 local6 local7"
                     .split(" ", -1));
 
-    private static final int MOST_FILES = 1000;
+    private static final int MAX_FILES = 1000;
     private static final int SYSLOG_PORT = 514;
     private static final int FLUENTD_PORT = 24224;
 
@@ -70,7 +70,7 @@ final class LogDrivers {
     private Rotation rotation(String prefix, String size, int files, boolean compress) {
         return new Rotation(
                 options.size(prefix + "max-size", size),
-                (int) options.number(prefix + "max-file", files, 1, MOST_FILES),
+                (int) options.number(prefix + "max-file", files, 1, MAX_FILES),
                 options.truth(prefix + "compress", compress));
     }
 

@@ -11,7 +11,7 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class Gzip {
     /** Smaller answers fit into one packet as they are. */
-    private static final int LEAST_BYTES = 1024;
+    private static final int MIN_BYTES = 1024;
 
     /** RFC 9110, 12.5.3: the weight 0 refuses a coding. */
     private static final Pattern WANTED =
@@ -26,7 +26,7 @@ public final class Gzip {
     /** Answers with status 200. */
     public static void respond(Exchange exchange, String contentType, byte[] body) throws IOException {
         exchange.responseHeader("Vary", "Accept-Encoding");
-        if (body.length < LEAST_BYTES || !isAccepted(exchange)) {
+        if (body.length < MIN_BYTES || !isAccepted(exchange)) {
             exchange.respond(200, contentType, body);
             return;
         }

@@ -15,14 +15,14 @@ public final class HttpProtocol {
     private static final System.Logger LOG = System.getLogger(HttpProtocol.class.getName());
 
     /** A request line or a header may be this long: X-Registry-Auth with an identity token takes several KiB. */
-    private static final int LONGEST_LINE_BYTES = 32 * 1024;
+    private static final int MAX_LINE_BYTES = 32 * 1024;
 
-    private static final int LARGEST_HEADERS_BYTES = 128 * 1024;
+    private static final int MAX_HEADERS_BYTES = 128 * 1024;
 
     /** Together with the request line, at most 64 KiB of a head are buffered for an unauthenticated client. */
-    private static final int LARGEST_REMOTE_HEADERS_BYTES = 32 * 1024;
+    private static final int MAX_REMOTE_HEADERS_BYTES = 32 * 1024;
 
-    private static final int LARGEST_CHUNK_BYTES = 64 * 1024;
+    private static final int MAX_CHUNK_BYTES = 64 * 1024;
 
     private final Handler root;
     private final Executor handlers;
@@ -41,9 +41,9 @@ public final class HttpProtocol {
     public void speak(Channel channel, Optional<Patience> patience) {
         var timer = patience.map(times -> new RequestTimer(channel, times));
         timer.ifPresent(channel.pipeline()::addLast);
-        int headerBytes = patience.isPresent() ? LARGEST_REMOTE_HEADERS_BYTES : LARGEST_HEADERS_BYTES;
+        int headerBytes = patience.isPresent() ? MAX_REMOTE_HEADERS_BYTES : MAX_HEADERS_BYTES;
         channel.pipeline()
-                .addLast(new HttpServerCodec(LONGEST_LINE_BYTES, headerBytes, LARGEST_CHUNK_BYTES))
+                .addLast(new HttpServerCodec(MAX_LINE_BYTES, headerBytes, MAX_CHUNK_BYTES))
                 .addLast(new Connection(channel, handlers, this, timer));
     }
 

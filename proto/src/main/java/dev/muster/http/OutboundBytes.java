@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboundBytes extends OutputStream {
     /** Large writes are cut, so that one of them never holds more than this in Netty's buffer at a time. */
-    private static final int LARGEST_CHUNK_BYTES = 64 * 1024;
+    private static final int MAX_CHUNK_BYTES = 64 * 1024;
 
     private final Channel channel;
     private final Function<ByteBuf, Object> wrap;
@@ -44,8 +44,8 @@ final class OutboundBytes extends OutputStream {
         if (closed) {
             throw new IOException("the response has ended");
         }
-        for (int done = 0; done < length; done += LARGEST_CHUNK_BYTES) {
-            int count = Math.min(LARGEST_CHUNK_BYTES, length - done);
+        for (int done = 0; done < length; done += MAX_CHUNK_BYTES) {
+            int count = Math.min(MAX_CHUNK_BYTES, length - done);
             awaitRoom();
             last = channel.writeAndFlush(wrap.apply(Unpooled.copiedBuffer(source, offset + done, count)));
         }

@@ -28,7 +28,7 @@ public final class RpcRoutes {
     private static final System.Logger LOG = System.getLogger(RpcRoutes.class.getName());
 
     /** As large as a log entry may be: nothing larger could be stored anyway. */
-    private static final int LARGEST_REQUEST_BYTES = 16 * 1024 * 1024;
+    private static final int MAX_REQUEST_BYTES = 16 * 1024 * 1024;
 
     private static final String UNARY = "application/proto";
     private static final String STREAMING = "application/connect+proto";
@@ -64,7 +64,7 @@ public final class RpcRoutes {
             byte[] answer;
             try {
                 requireType(exchange, UNARY);
-                byte[] body = exchange.bodyBytes(LARGEST_REQUEST_BYTES);
+                byte[] body = exchange.bodyBytes(MAX_REQUEST_BYTES);
                 answer = call.apply(exchange.caller(), parse(declared, body)).toByteArray();
             } catch (RuntimeException e) {
                 refuse(exchange, failure(declared, e));
@@ -90,7 +90,7 @@ public final class RpcRoutes {
             Conversation<Q, R> begun;
             try {
                 requireType(exchange, UNARY);
-                byte[] body = exchange.bodyBytes(LARGEST_REQUEST_BYTES);
+                byte[] body = exchange.bodyBytes(MAX_REQUEST_BYTES);
                 begun = call.apply(exchange.caller(), parse(declared, body));
             } catch (RuntimeException e) {
                 refuse(exchange, failure(declared, e));
@@ -204,7 +204,7 @@ public final class RpcRoutes {
         }
         try {
             int length = in.readInt();
-            if (flags != 0 || length < 0 || length > LARGEST_REQUEST_BYTES) {
+            if (flags != 0 || length < 0 || length > MAX_REQUEST_BYTES) {
                 throw new HttpFailure(400, "the request's envelope is malformed or too large");
             }
             byte[] payload = in.readNBytes(length);

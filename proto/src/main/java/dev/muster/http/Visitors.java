@@ -9,22 +9,22 @@ import java.util.Map;
  * Thread-safe.
  */
 public final class Visitors {
-    static final int MOST = 1000;
+    static final int MAX = 1000;
 
     /** The limit for one address. All containers of a host share its address. */
-    static final int MOST_OF_AN_ADDRESS = 200;
+    static final int MAX_OF_AN_ADDRESS = 200;
 
     private final Map<InetAddress, Integer> addresses = new HashMap<>();
     private int all;
 
     /** Counts a connection from this address. False if a limit has been reached. */
     public synchronized boolean enter(InetAddress from) {
-        return addresses.getOrDefault(from, 0) < MOST_OF_AN_ADDRESS && enterByProxy(from);
+        return addresses.getOrDefault(from, 0) < MAX_OF_AN_ADDRESS && enterByProxy(from);
     }
 
     /** Counts a connection from an address that many users share, so only the total limit applies. */
     synchronized boolean enterByProxy(InetAddress from) {
-        if (all >= MOST) {
+        if (all >= MAX) {
             return false;
         }
         all++;

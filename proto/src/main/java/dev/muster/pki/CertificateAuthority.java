@@ -47,7 +47,7 @@ public final class CertificateAuthority {
     private static final Duration ROOT_LIFETIME = Duration.ofDays(20 * 365);
 
     /** A new root must be valid for at least this long, because node certificates will be renewed under it. */
-    public static final Duration SHORTEST_ROOT_LIFETIME = Duration.ofDays(365);
+    public static final Duration MIN_ROOT_LIFETIME = Duration.ofDays(365);
 
     private static final String ROOT_NAME = "swarm-ca";
     private static final int SERIAL_BITS = 159;
@@ -266,7 +266,7 @@ public final class CertificateAuthority {
         if (root.getNotBefore().toInstant().isAfter(now)) {
             throw new PkiFailure("it is not valid before " + root.getNotBefore().toInstant());
         }
-        if (root.getNotAfter().toInstant().isBefore(now.plus(SHORTEST_ROOT_LIFETIME))) {
+        if (root.getNotAfter().toInstant().isBefore(now.plus(MIN_ROOT_LIFETIME))) {
             throw new PkiFailure("it must be valid for at least one year from now, not until "
                     + root.getNotAfter().toInstant());
         }

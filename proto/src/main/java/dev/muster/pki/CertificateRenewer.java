@@ -30,12 +30,12 @@ public final class CertificateRenewer implements AutoCloseable {
      * The longest wait before the renewer reads the clock again. A host may boot in 1970 and get the right time later,
      * and the timer stops while the machine is suspended.
      */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** The lower limit of the delay between retries, which is a fraction of the remaining lifetime. */
-    private static final Duration SHORTEST_RETRY = Duration.ofMillis(250);
+    private static final Duration MIN_RETRY = Duration.ofMillis(250);
 
-    private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
+    private static final Duration MAX_RETRY = Duration.ofMinutes(5);
     private static final int RETRIES_IN_REMAINING_LIFE = 8;
 
     /** The delay between retries of a requested renewal, as in swarm. */
@@ -81,7 +81,7 @@ public final class CertificateRenewer implements AutoCloseable {
 
     public CertificateRenewer(
             TlsContexts tls, IdentityDirectory directory, Issuer issuer, InstantSource clock, RandomGenerator random) {
-        this(tls, directory, issuer, clock, random, LONGEST_WAIT);
+        this(tls, directory, issuer, clock, random, MAX_WAIT);
     }
 
     CertificateRenewer(
@@ -279,10 +279,10 @@ public final class CertificateRenewer implements AutoCloseable {
             return WANTED_RETRY;
         }
         var share = Duration.between(clock.instant(), identity.expiresAt()).dividedBy(RETRIES_IN_REMAINING_LIFE);
-        if (share.compareTo(SHORTEST_RETRY) < 0) {
-            return share.isNegative() ? LONGEST_RETRY : SHORTEST_RETRY;
+        if (share.compareTo(MIN_RETRY) < 0) {
+            return share.isNegative() ? MAX_RETRY : MIN_RETRY;
         }
-        return share.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : share;
+        return share.compareTo(MAX_RETRY) > 0 ? MAX_RETRY : share;
     }
 
     /**

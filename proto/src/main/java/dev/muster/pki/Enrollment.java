@@ -39,7 +39,7 @@ public final class Enrollment {
     private static final Duration RESTART = Duration.ofSeconds(2);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     private final SecureRandom random;
     private final InstantSource clock;
@@ -166,7 +166,7 @@ public final class Enrollment {
                                 + "/tcp is open between the hosts");
             }
             LockSupport.parkNanos(this, Math.min(left, pause.toNanos()));
-            pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+            pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : MAX_PAUSE;
         }
     }
 

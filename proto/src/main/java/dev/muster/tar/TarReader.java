@@ -17,7 +17,7 @@ public final class TarReader {
     private static final int BLOCK = TarWriter.BLOCK;
 
     /** The size limit of extended headers. They hold names and the like, and paths have at most 4096 bytes. */
-    private static final int LARGEST_HEADER_BYTES = 1 << 20;
+    private static final int MAX_HEADER_BYTES = 1 << 20;
 
     /** The keys of pax headers that are kept. Other keys are dropped, because there may be any number of them. */
     private static final Set<String> KEYS = Set.of("path", "linkpath", "size", "uid", "gid", "mtime");
@@ -87,7 +87,7 @@ public final class TarReader {
     }
 
     private byte[] header(long size) throws IOException {
-        if (size < 0 || size > LARGEST_HEADER_BYTES) {
+        if (size < 0 || size > MAX_HEADER_BYTES) {
             throw new IOException("the archive has a header of " + size + " bytes");
         }
         content.begin(size);

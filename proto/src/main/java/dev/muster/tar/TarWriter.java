@@ -12,9 +12,9 @@ public final class TarWriter {
     private static final int PIECE_BYTES = 32 * 1024;
 
     /** The largest values that fit in seven and in eleven octal digits. */
-    private static final long LARGEST_SMALL = (1L << 21) - 1;
+    private static final long MAX_SMALL = (1L << 21) - 1;
 
-    private static final long LARGEST = (1L << 33) - 1;
+    private static final long MAX_LENGTH = (1L << 33) - 1;
 
     private final OutputStream out;
 
@@ -36,13 +36,13 @@ public final class TarWriter {
         if (!fits(entry.link())) {
             more.append(record("linkpath", entry.link()));
         }
-        if (entry.size() > LARGEST) {
+        if (entry.size() > MAX_LENGTH) {
             more.append(record("size", Long.toString(entry.size())));
         }
-        if (entry.uid() > LARGEST_SMALL) {
+        if (entry.uid() > MAX_SMALL) {
             more.append(record("uid", Long.toString(entry.uid())));
         }
-        if (entry.gid() > LARGEST_SMALL) {
+        if (entry.gid() > MAX_SMALL) {
             more.append(record("gid", Long.toString(entry.gid())));
         }
         if (!more.isEmpty()) {
@@ -51,7 +51,7 @@ public final class TarWriter {
             out.write(text);
             pad(text.length);
         }
-        out.write(head(entry, entry.link(), entry.type().flag, entry.size() > LARGEST ? 0 : entry.size()));
+        out.write(head(entry, entry.link(), entry.type().flag, entry.size() > MAX_LENGTH ? 0 : entry.size()));
         copy(content, entry.size());
         pad(entry.size());
     }
@@ -74,8 +74,8 @@ public final class TarWriter {
         var block = new byte[BLOCK];
         text(block, 0, SHORT_NAME, entry.name());
         octal(block, 100, 8, entry.mode());
-        octal(block, 108, 8, entry.uid() > LARGEST_SMALL ? 0 : entry.uid());
-        octal(block, 116, 8, entry.gid() > LARGEST_SMALL ? 0 : entry.gid());
+        octal(block, 108, 8, entry.uid() > MAX_SMALL ? 0 : entry.uid());
+        octal(block, 116, 8, entry.gid() > MAX_SMALL ? 0 : entry.gid());
         octal(block, 124, 12, size);
         octal(block, 136, 12, Math.max(0, entry.modified().getEpochSecond()));
         block[156] = (byte) flag;

@@ -18,7 +18,7 @@ public final class StackTexts {
      * The limit for all files of a stack together. Every manager holds them in memory; a stack of a hundred services
      * has about 50 KB.
      */
-    public static final int MOST_BYTES = 256 * 1024;
+    public static final int MAX_BYTES = 256 * 1024;
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([_a-zA-Z][_a-zA-Z0-9]*)");
     private static final Pattern ONE_VARIABLE = Pattern.compile("\\$\\{?[_a-zA-Z][_a-zA-Z0-9]*}?");
@@ -42,10 +42,10 @@ public final class StackTexts {
         long bytes = files.stream()
                 .mapToLong(file -> file.getText().getBytes(StandardCharsets.UTF_8).length)
                 .sum();
-        return bytes <= MOST_BYTES
+        return bytes <= MAX_BYTES
                 ? files
                 : files.stream()
-                        .map(file -> without(file.getName(), "the files have more than " + MOST_BYTES / 1024 + " KB"))
+                        .map(file -> without(file.getName(), "the files have more than " + MAX_BYTES / 1024 + " KB"))
                         .toList();
     }
 

@@ -40,7 +40,7 @@ class StackTextsTest {
 
     @Test
     void filesThatAreTooLargeTogetherHaveOnlyTheirNames() {
-        var half = new StackLoader.Source("half.yml", "#".repeat(StackTexts.MOST_BYTES / 2));
+        var half = new StackLoader.Source("half.yml", "#".repeat(StackTexts.MAX_BYTES / 2));
         assertThat(StackTexts.kept(List.of(half, half)))
                 .allMatch(file -> file.getLeftOut().isEmpty());
         assertThat(StackTexts.kept(List.of(half, half, new StackLoader.Source("one.yml", "#"))))

@@ -19,7 +19,7 @@ final class HostPorts {
     private static final int FIRST_EPHEMERAL = 32768;
 
     /** Keeps the node description small. A typical host listens on a few dozen ports. */
-    private static final int MOST = 500;
+    private static final int MAX = 500;
 
     private static final String TCP_LISTENS = "0A";
     private static final String UDP_OPEN = "07";
@@ -70,7 +70,7 @@ final class HostPorts {
                 // A kernel without IPv6 lacks the IPv6 tables.
             }
         }
-        return ports.stream().limit(MOST).toList();
+        return ports.stream().limit(MAX).toList();
     }
 
     private static int port(String address) {

@@ -63,7 +63,7 @@ public final class WorkerNode implements AutoCloseable {
     private static final Logger LOG = System.getLogger(WorkerNode.class.getName());
 
     /** Containers get their grace periods; what is left then is killed. */
-    private static final Duration LEAVING_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration LEAVING_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration IMAGE_LIST_TIMEOUT = Duration.ofSeconds(10);
 
@@ -197,7 +197,7 @@ public final class WorkerNode implements AutoCloseable {
         boolean needsNetwork = standalones.leaveCluster();
         agent.disconnect();
         try {
-            if (!agent.roster().eraseAll(LEAVING_PATIENCE)) {
+            if (!agent.roster().eraseAll(LEAVING_TIMEOUT)) {
                 LOG.log(Level.WARNING, "not all tasks stopped in time: removing them by force");
             }
             agent.close();

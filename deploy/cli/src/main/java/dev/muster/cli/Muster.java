@@ -48,7 +48,7 @@ public final class Muster {
     private static final String COMPLETE = "__complete";
 
     /** Timeout for completion: a user who presses Tab will not wait longer. */
-    private static final Duration COMPLETION_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration COMPLETION_TIMEOUT = Duration.ofSeconds(1);
 
     private Muster() {}
 
@@ -107,7 +107,7 @@ public final class Muster {
 
     private static int complete(List<String> words, Console console) {
         Daemon daemon = new Daemon(
-                () -> Choice.address(Completions.global(words), console), console.nanos(), COMPLETION_PATIENCE);
+                () -> Choice.address(Completions.global(words), console), console.nanos(), COMPLETION_TIMEOUT);
         new Completions(commands(), daemon, () -> ContextCommands.names(console))
                 .complete(words)
                 .forEach(console::print);

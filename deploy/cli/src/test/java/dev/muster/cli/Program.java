@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs the command in a separate process, for tests of behaviour that needs a real process. */
 public final class Program {
 
-    private static final long MOST_SECONDS = 60;
+    private static final long MAX_SECONDS = 60;
 
     private Program() {}
 
@@ -39,7 +39,7 @@ public final class Program {
         builder.environment().putAll(environment);
         Process process = builder.start();
         try {
-            if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("muster does not end: " + Files.readString(err));
             }
             return new Run(process.exitValue(), Files.readString(out), Files.readString(err));

@@ -34,17 +34,17 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class StrangerLimits {
     /** Simultaneous connections: many nodes may reconnect at the same time, even from one address. */
-    static final int MOST = 1024;
+    static final int MAX = 1024;
 
-    static final int MOST_OF_AN_ADDRESS = 256;
+    static final int MAX_OF_AN_ADDRESS = 256;
 
     /** Joining takes a second, or a few seconds if an external CA signs. */
     private static final Duration STAY = Duration.ofSeconds(30);
 
     /** Total for one connection. A certificate request needs much less. */
-    static final long MOST_BYTES = 64 * 1024;
+    static final long MAX_BYTES = 64 * 1024;
 
-    public static final int MOST_CALLS = 4;
+    public static final int MAX_CALLS = 4;
 
     private static final Attributes.Key<Visit> VISIT = Attributes.Key.create("muster-visit");
 
@@ -68,7 +68,7 @@ public final class StrangerLimits {
     }
 
     synchronized boolean enter(InetSocketAddress peer) {
-        if (visitors.size() >= MOST || addresses.getOrDefault(peer.getAddress(), 0) >= MOST_OF_AN_ADDRESS) {
+        if (visitors.size() >= MAX || addresses.getOrDefault(peer.getAddress(), 0) >= MAX_OF_AN_ADDRESS) {
             return false;
         }
         visitors.put(peer, peer.getAddress());
@@ -153,9 +153,9 @@ public final class StrangerLimits {
         @Override
         public void inboundWireSize(long bytes) {
             visit.ifPresent(one -> {
-                if (one.bytes().addAndGet(bytes) > MOST_BYTES) {
+                if (one.bytes().addAndGet(bytes) > MAX_BYTES) {
                     throw Status.RESOURCE_EXHAUSTED
-                            .withDescription("without a certificate no more than " + MOST_BYTES + " bytes are read")
+                            .withDescription("without a certificate no more than " + MAX_BYTES + " bytes are read")
                             .asRuntimeException();
                 }
             });
@@ -167,10 +167,10 @@ public final class StrangerLimits {
         public <Q, R> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
             var visit = call.getAttributes().get(VISIT);
-            if (visit != null && visit.calls().incrementAndGet() > MOST_CALLS) {
+            if (visit != null && visit.calls().incrementAndGet() > MAX_CALLS) {
                 call.close(
                         Status.RESOURCE_EXHAUSTED.withDescription(
-                                "without a certificate a connection may make only " + MOST_CALLS + " calls"),
+                                "without a certificate a connection may make only " + MAX_CALLS + " calls"),
                         new Metadata());
                 return new ServerCall.Listener<>() {};
             }

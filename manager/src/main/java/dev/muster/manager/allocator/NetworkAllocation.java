@@ -39,7 +39,7 @@ final class NetworkAllocation {
     private static final int INGRESS_PART_BITS = 4;
 
     /** Leaves room for a gateway and one other address. */
-    private static final int LONGEST_PREFIX = 30;
+    private static final int MAX_PREFIX = 30;
 
     private final ClusterState state;
     private final Instant now;
@@ -184,7 +184,7 @@ final class NetworkAllocation {
                 return Optional.of("subnet " + config.getSubnet() + " is not valid");
             }
             subnet = parsed.get();
-            if (subnet.prefixBits() > LONGEST_PREFIX) {
+            if (subnet.prefixBits() > MAX_PREFIX) {
                 return Optional.of("subnet " + subnet + " has no room for addresses");
             }
             var conflict = subnets.conflict(subnet);

@@ -32,7 +32,7 @@ final class ManagerServer implements AutoCloseable {
     private static final long HANDSHAKE_SECONDS = 10;
 
     /** The shortest keepalive interval that peers may use. */
-    private static final long LEAST_KEEPALIVE_SECONDS = 5;
+    private static final long MIN_KEEPALIVE_SECONDS = 5;
 
     private static final long KEEPALIVE_SECONDS = 20;
     private static final long KEEPALIVE_TIMEOUT_SECONDS = 10;
@@ -70,7 +70,7 @@ final class ManagerServer implements AutoCloseable {
                 .maxInboundMetadataSize(MAX_METADATA_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                .permitKeepAliveTime(LEAST_KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                .permitKeepAliveTime(MIN_KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -31,11 +31,11 @@ public final class Clients {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.@-]{0,63}");
 
     private static final Duration LIFETIME = Duration.ofDays(365);
-    private static final Duration LONGEST_LIFETIME = Duration.ofDays(10 * 365);
-    private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(1);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(10 * 365);
+    private static final Duration MIN_LIFETIME = Duration.ofMinutes(1);
 
     /** Clients are people and programs, not a fleet of machines. */
-    private static final int MOST = 1000;
+    private static final int MAX = 1000;
 
     private final Transactions transactions;
     private final ApiSigner signer;
@@ -57,7 +57,7 @@ public final class Clients {
                 .orElseThrow(() -> ControlFailure.invalid(
                         "invalid role '" + request.getRole() + "': it is viewer, responder, operator or admin"));
         var lifetime = Durations.duration(request.hasLifetime(), request.getLifetime(), LIFETIME);
-        if (lifetime.compareTo(SHORTEST_LIFETIME) < 0 || lifetime.compareTo(LONGEST_LIFETIME) > 0) {
+        if (lifetime.compareTo(MIN_LIFETIME) < 0 || lifetime.compareTo(MAX_LIFETIME) > 0) {
             throw ControlFailure.invalid(
                     "a client's certificate is valid for one minute at least and ten years at most");
         }
@@ -96,8 +96,8 @@ public final class Clients {
             throw ControlFailure.exists(
                     "client " + name + " already exists: remove it first if it is to get a new certificate");
         }
-        if (cluster.getApiClientsCount() >= MOST) {
-            throw ControlFailure.precondition("there are " + MOST + " clients already: remove those that are not used");
+        if (cluster.getApiClientsCount() >= MAX) {
+            throw ControlFailure.precondition("there are " + MAX + " clients already: remove those that are not used");
         }
     }
 

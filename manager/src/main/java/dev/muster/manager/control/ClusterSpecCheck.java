@@ -10,15 +10,15 @@ import java.util.List;
 
 /** Checks that a cluster's settings are valid and use only supported features. Pure. */
 public final class ClusterSpecCheck {
-    private static final int LONGEST_PREFIX = 29;
-    private static final int LEAST_DATA_PATH_PORT = 1024;
-    private static final int MOST_DATA_PATH_PORT = 49151;
+    private static final int MAX_PREFIX = 29;
+    private static final int MIN_DATA_PATH_PORT = 1024;
+    private static final int MAX_DATA_PATH_PORT = 49151;
 
     /** Some hundreds of megabytes of log, and minutes of replay. */
-    private static final long MOST_SNAPSHOT_ENTRIES = 1_000_000;
+    private static final long MAX_SNAPSHOT_ENTRIES = 1_000_000;
 
     /** Each snapshot may take hundreds of megabytes. */
-    private static final long MOST_OLD_SNAPSHOTS = 1_000;
+    private static final long MAX_OLD_SNAPSHOTS = 1_000;
 
     private ClusterSpecCheck() {}
 
@@ -35,34 +35,34 @@ public final class ClusterSpecCheck {
             throw ControlFailure.invalid("heartbeat time period cannot be a negative duration");
         }
         var expiry = ClusterSettings.certificateLifetime(wanted);
-        if (expiry.compareTo(ClusterSettings.SHORTEST_CERTIFICATE_LIFETIME) < 0) {
+        if (expiry.compareTo(ClusterSettings.MIN_CERTIFICATE_LIFETIME) < 0) {
             throw ControlFailure.invalid("minimum certificate expiry time is: 1h0m0s");
         }
-        if (wanted.getSnapshotInterval() < 0 || wanted.getSnapshotInterval() > MOST_SNAPSHOT_ENTRIES) {
-            throw ControlFailure.invalid("invalid snapshot interval: at most " + MOST_SNAPSHOT_ENTRIES
+        if (wanted.getSnapshotInterval() < 0 || wanted.getSnapshotInterval() > MAX_SNAPSHOT_ENTRIES) {
+            throw ControlFailure.invalid("invalid snapshot interval: at most " + MAX_SNAPSHOT_ENTRIES
                     + " log entries, which a restarted manager replays");
         }
-        if (wanted.getKeepOldSnapshots() < 0 || wanted.getKeepOldSnapshots() > MOST_OLD_SNAPSHOTS) {
-            throw ControlFailure.invalid("invalid number of old snapshots to keep: at most " + MOST_OLD_SNAPSHOTS);
+        if (wanted.getKeepOldSnapshots() < 0 || wanted.getKeepOldSnapshots() > MAX_OLD_SNAPSHOTS) {
+            throw ControlFailure.invalid("invalid number of old snapshots to keep: at most " + MAX_OLD_SNAPSHOTS);
         }
-        if (Long.compareUnsigned(wanted.getLogEntriesForSlowFollowers(), MOST_SNAPSHOT_ENTRIES) > 0) {
+        if (Long.compareUnsigned(wanted.getLogEntriesForSlowFollowers(), MAX_SNAPSHOT_ENTRIES) > 0) {
             throw ControlFailure.invalid(
-                    "invalid number of log entries for slow followers: at most " + MOST_SNAPSHOT_ENTRIES);
+                    "invalid number of log entries for slow followers: at most " + MAX_SNAPSHOT_ENTRIES);
         }
         ControlFailure.check(() -> ServiceSpecCheck.log(wanted.getLogDriver()));
     }
 
     /** Checks the settings that are fixed when a cluster is created. Throws {@link ControlFailure}. */
     public static void addresses(List<String> pools, int subnetSize, int dataPathPort) {
-        if (dataPathPort != 0 && (dataPathPort < LEAST_DATA_PATH_PORT || dataPathPort > MOST_DATA_PATH_PORT)) {
+        if (dataPathPort != 0 && (dataPathPort < MIN_DATA_PATH_PORT || dataPathPort > MAX_DATA_PATH_PORT)) {
             throw ControlFailure.invalid(
-                    "Datapath port number must be in valid range (" + LEAST_DATA_PATH_PORT + " - " + MOST_DATA_PATH_PORT
+                    "Datapath port number must be in valid range (" + MIN_DATA_PATH_PORT + " - " + MAX_DATA_PATH_PORT
                             + ") or can be set to 0 to use default port " + ClusterSettings.DATA_PATH_PORT);
         }
         var size = subnetSize == 0 ? ClusterSettings.SUBNET_SIZE : subnetSize;
-        if (size < 1 || size > LONGEST_PREFIX) {
+        if (size < 1 || size > MAX_PREFIX) {
             throw ControlFailure.invalid(
-                    "invalid subnet size " + subnetSize + ": it must be from 1 to " + LONGEST_PREFIX);
+                    "invalid subnet size " + subnetSize + ": it must be from 1 to " + MAX_PREFIX);
         }
         var seen = new ArrayList<Subnet>();
         for (var text : pools) {

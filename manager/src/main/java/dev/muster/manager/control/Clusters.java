@@ -21,7 +21,7 @@ import java.util.Optional;
 /** The cluster itself: its settings and join tokens. */
 public final class Clusters {
     /** A retry is needed only if the root has just changed, which happens once per rotation. */
-    private static final int MOST_TRIES = 5;
+    private static final int MAX_TRIES = 5;
 
     private final Transactions transactions;
     private final RootUpdate roots;
@@ -57,7 +57,7 @@ public final class Clusters {
     }
 
     public UpdateClusterResponse update(UpdateClusterRequest request) {
-        for (int tries = 0; tries < MOST_TRIES; tries++) {
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
             if (updated(request)) {
                 return UpdateClusterResponse.newBuilder()
                         .setCluster(Redaction.shown(cluster(transactions.afterwards())))

@@ -28,7 +28,7 @@ public final class Configs {
     /**
      * The limit for the data in one list: a response with hundreds of one-megabyte configs is too large for clients.
      */
-    private static final long MOST_LISTED_BYTES = 16L * 1024 * 1024;
+    private static final long MAX_LISTED_BYTES = 16L * 1024 * 1024;
 
     private final Transactions transactions;
     private final InstantSource clock;
@@ -84,7 +84,7 @@ public final class Configs {
         long bytes = response.getConfigsList().stream()
                 .mapToLong(config -> config.getSpec().getData().size())
                 .sum();
-        if (bytes > MOST_LISTED_BYTES) {
+        if (bytes > MAX_LISTED_BYTES) {
             response.getConfigsBuilderList()
                     .forEach(config -> config.getSpecBuilder().clearData());
         }

@@ -16,11 +16,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Requests for containers on any node, except commands ({@link Execs}). Any thread. */
 public final class ContainerCalls {
     /** Each request holds a call to the leader, and a connection between managers allows 256 calls in total. */
-    static final int MOST = 80;
+    static final int MAX = 80;
 
     private final Transactions transactions;
     private final ExecSource source;
-    private final Semaphore places = new Semaphore(MOST);
+    private final Semaphore places = new Semaphore(MAX);
 
     ContainerCalls(Transactions transactions, ExecSource source) {
         this.transactions = transactions;
@@ -42,7 +42,7 @@ public final class ContainerCalls {
         if (!places.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED,
-                    MOST + " requests for containers of other nodes are under way: end one, or ask another manager");
+                    MAX + " requests for containers of other nodes are under way: end one, or ask another manager");
         }
         try {
             var node = source.open(ExecInput.newBuilder()

@@ -14,11 +14,11 @@ import java.util.concurrent.Semaphore;
  */
 public final class Execs {
     /** Each command holds a call to the leader, and a connection between managers allows 256 calls in total. */
-    static final int MOST = 40;
+    static final int MAX = 40;
 
     private final Transactions transactions;
     private final ExecSource source;
-    private final Semaphore places = new Semaphore(MOST);
+    private final Semaphore places = new Semaphore(MAX);
 
     Execs(Transactions transactions, ExecSource source) {
         this.transactions = transactions;
@@ -43,7 +43,7 @@ public final class Execs {
         if (!places.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED,
-                    MOST + " commands are running in containers through this manager: end one, or ask another manager");
+                    MAX + " commands are running in containers through this manager: end one, or ask another manager");
         }
         try {
             var record = RecordedExec.begin(transactions, state, task, resolved);

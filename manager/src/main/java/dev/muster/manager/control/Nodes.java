@@ -43,7 +43,7 @@ public final class Nodes {
      * do not expire because the Raft port accepts unknown ids, and the lifetime of a certificate from an external
      * authority is unknown.
      */
-    static final int MOST_FORMER_MANAGERS = 1000;
+    static final int MAX_FORMER_MANAGERS = 1000;
 
     /** Longer than a demotion takes if a majority answers. */
     private static final Duration DEMOTION = Duration.ofSeconds(20);
@@ -176,7 +176,7 @@ public final class Nodes {
         return cluster.toBuilder()
                 .clearRemovedNodes()
                 .addAllRemovedNodes(
-                        managers.subList(Math.max(0, managers.size() - MOST_FORMER_MANAGERS), managers.size()))
+                        managers.subList(Math.max(0, managers.size() - MAX_FORMER_MANAGERS), managers.size()))
                 .addAllRemovedNodes(all.stream()
                         .filter(RemovedNode::hasExpiresAt)
                         .filter(entry ->

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class PublishedPorts {
     /** The maximum number of hosts that a message names. */
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private record Port(int number, PortProtocol protocol) {
         static Port of(PortConfig port) {
@@ -71,8 +71,8 @@ final class PublishedPorts {
             if (!hosts.isEmpty()) {
                 throw ControlFailure.invalid("port " + port.getPublishedPort() + "/" + word(port.getProtocol())
                         + " cannot be published: a process of "
-                        + String.join(", ", hosts.subList(0, Math.min(MOST_NAMED, hosts.size())))
-                        + (hosts.size() > MOST_NAMED ? " and " + (hosts.size() - MOST_NAMED) + " other hosts" : "")
+                        + String.join(", ", hosts.subList(0, Math.min(MAX_NAMED, hosts.size())))
+                        + (hosts.size() > MAX_NAMED ? " and " + (hosts.size() - MAX_NAMED) + " other hosts" : "")
                         + " listens there, and the service would take its place. Choose another published port, or"
                         + " stop the process and try again some seconds later");
             }

@@ -31,7 +31,7 @@ final class StackRecords {
                 .clearVariables()
                 .addAllFiles(StackTexts.bounded(request.getFilesList()))
                 .setActor(changes.actor().orElseGet(Actor::getDefaultInstance));
-        if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MOST_BYTES) {
+        if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MAX_BYTES) {
             record.setVariables(request.getVariables());
         }
         if (stored.isPresent()) {

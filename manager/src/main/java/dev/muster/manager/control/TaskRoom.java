@@ -19,7 +19,7 @@ final class TaskRoom {
     private static final long TASK_BYTES = 4096;
 
     /** The daemon's smallest default heap. Assumed for managers of older versions, which do not report theirs. */
-    private static final long LEAST_HEAP_BYTES = 512L * 1024 * 1024;
+    private static final long MIN_HEAP_BYTES = 512L * 1024 * 1024;
 
     private static final long MEGABYTE = 1024 * 1024;
 
@@ -42,7 +42,7 @@ final class TaskRoom {
         var smallest = state.nodes().values().stream()
                 .filter(Node::hasManagerStatus)
                 .min(Comparator.comparingLong(TaskRoom::heapBytes));
-        long heap = smallest.map(TaskRoom::heapBytes).orElse(LEAST_HEAP_BYTES);
+        long heap = smallest.map(TaskRoom::heapBytes).orElse(MIN_HEAP_BYTES);
         long most = StateBounds.capacity(heap) / TASK_BYTES;
         long others = services.stream()
                 .filter(service -> !service.getPendingDelete()
@@ -60,6 +60,6 @@ final class TaskRoom {
 
     private static long heapBytes(Node manager) {
         long said = manager.getDescription().getHeapBytes();
-        return said == 0 ? LEAST_HEAP_BYTES : said;
+        return said == 0 ? MIN_HEAP_BYTES : said;
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /** Predicts which tasks a change of a service replaces, starts and stops, if nothing fails meanwhile. Pure. */
 final class TaskTurnovers {
     /** A longer list of names would not be read. */
-    private static final int MOST_NAMES = 100;
+    private static final int MAX_NAMES = 100;
 
     private TaskTurnovers() {}
 
@@ -126,7 +126,7 @@ final class TaskTurnovers {
         return TaskTurnover.newBuilder()
                 .setReplacedTotal(places.size())
                 .addAllReplaced(places.stream()
-                        .limit(MOST_NAMES)
+                        .limit(MAX_NAMES)
                         .map(place -> name + "." + place)
                         .toList());
     }

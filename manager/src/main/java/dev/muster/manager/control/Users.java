@@ -40,12 +40,12 @@ public final class Users {
     private static final System.Logger LOG = System.getLogger(Users.class.getName());
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.@-]{0,63}");
     private static final String ROOT = HttpCaller.ROOT.name();
-    private static final int SHORTEST_PASSWORD = 12;
+    private static final int MIN_PASSWORD = 12;
 
     /** A longer password is only an attempt to keep the manager busy. */
-    private static final int LONGEST_PASSWORD = 1024;
+    private static final int MAX_PASSWORD = 1024;
 
-    private static final int MOST = 1000;
+    private static final int MAX = 1000;
     private static final Duration WHEN_BUSY = Duration.ofSeconds(1);
 
     private final Transactions transactions;
@@ -104,8 +104,8 @@ public final class Users {
         if (state.userNamed(name).isPresent()) {
             throw ControlFailure.exists("user " + name + " already exists");
         }
-        if (state.users().size() >= MOST) {
-            throw ControlFailure.precondition("there are " + MOST + " users already: remove those that are not needed");
+        if (state.users().size() >= MAX) {
+            throw ControlFailure.precondition("there are " + MAX + " users already: remove those that are not needed");
         }
     }
 
@@ -117,9 +117,9 @@ public final class Users {
 
     PasswordHash kept(String password) {
         int length = password.codePointCount(0, password.length());
-        if (length < SHORTEST_PASSWORD || length > LONGEST_PASSWORD) {
-            throw ControlFailure.invalid("a password has " + SHORTEST_PASSWORD + " characters at least and "
-                    + LONGEST_PASSWORD + " at most: this one has " + length);
+        if (length < MIN_PASSWORD || length > MAX_PASSWORD) {
+            throw ControlFailure.invalid("a password has " + MIN_PASSWORD + " characters at least and "
+                    + MAX_PASSWORD + " at most: this one has " + length);
         }
         return passwords
                 .keep(password)
@@ -229,7 +229,7 @@ public final class Users {
         if (delay.isPositive()) {
             return new SignIn.Later(delay);
         }
-        if (password.length() > LONGEST_PASSWORD || !NAME.matcher(name).matches()) {
+        if (password.length() > MAX_PASSWORD || !NAME.matcher(name).matches()) {
             return new SignIn.Unknown();
         }
         var user = state.get().userNamed(name).filter(MetricsTokens::isPerson);

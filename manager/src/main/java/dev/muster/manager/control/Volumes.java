@@ -27,14 +27,14 @@ import java.util.concurrent.TimeoutException;
 /** Volumes on the disks of nodes. Each request is forwarded to the node. */
 public final class Volumes {
     /** Long enough to count or delete a million files. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Each request holds a call to the leader, as in {@link Execs}. */
-    private static final int MOST = 20;
+    private static final int MAX = 20;
 
     private final Transactions transactions;
     private final ExecSource nodes;
-    private final Semaphore places = new Semaphore(MOST);
+    private final Semaphore places = new Semaphore(MAX);
 
     Volumes(Transactions transactions, ExecSource nodes) {
         this.transactions = transactions;
@@ -90,7 +90,7 @@ public final class Volumes {
     private VolumeAnswer ask(Node node, VolumeOrder.Builder order) {
         if (!places.tryAcquire()) {
             throw new ControlFailure(
-                    RpcCode.RESOURCE_EXHAUSTED, "this manager asks for " + MOST + " volumes already: try again");
+                    RpcCode.RESOURCE_EXHAUSTED, "this manager asks for " + MAX + " volumes already: try again");
         }
         var first = ExecInput.newBuilder().setVolumes(order.setNodeId(node.getId()));
         try (var conversation = nodes.open(first.build())) {
@@ -127,7 +127,7 @@ public final class Volumes {
             }
         });
         try {
-            return heard.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return heard.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw ControlFailure.unavailable("node " + node + " broke off: "
                     + Optional.ofNullable(e.getCause())
@@ -136,7 +136,7 @@ public final class Volumes {
         } catch (TimeoutException e) {
             throw new ControlFailure(
                     RpcCode.DEADLINE_EXCEEDED,
-                    "node " + node + " has not answered for " + PATIENCE.toSeconds() + " s: it may still do it");
+                    "node " + node + " has not answered for " + TIMEOUT.toSeconds() + " s: it may still do it");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ControlFailure.unavailable("node " + node + " was not waited for");

@@ -22,7 +22,7 @@ final class Actions {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** Forms may contain stack files. */
-    private static final int LARGEST_FORM_BYTES = 2 * 1024 * 1024;
+    private static final int MAX_FORM_BYTES = 2 * 1024 * 1024;
 
     private final List<Map<String, Function<Form, Outcome>>> kinds;
     private final Runnable changed;
@@ -50,7 +50,7 @@ final class Actions {
     private void answer(Exchange exchange, Function<Form, Outcome> action) throws IOException {
         Outcome outcome;
         try {
-            outcome = action.apply(Form.of(exchange, LARGEST_FORM_BYTES));
+            outcome = action.apply(Form.of(exchange, MAX_FORM_BYTES));
         } catch (RpcFailure failure) {
             throw refused(failure);
         }

@@ -33,7 +33,7 @@ final class Deployment {
     /** Every reading of stack files looks for it. */
     private static final String PROFILES = "COMPOSE_PROFILES";
 
-    private static final int MOST_FILES = 20;
+    private static final int MAX_FILES = 20;
 
     private final Supplier<Control> control;
 
@@ -125,7 +125,7 @@ final class Deployment {
      */
     private static List<StackLoader.Source> sources(Form form) {
         List<StackLoader.Source> sources = new ArrayList<>();
-        for (int i = 1; i <= MOST_FILES && (i == 1 || form.has(FILE + i)); i++) {
+        for (int i = 1; i <= MAX_FILES && (i == 1 || form.has(FILE + i)); i++) {
             String number = i == 1 ? "" : Integer.toString(i);
             String name = form.has("name" + number) ? form.text("name" + number) : "stack" + number + ".yml";
             sources.add(new StackLoader.Source(name, form.text(FILE + number)));

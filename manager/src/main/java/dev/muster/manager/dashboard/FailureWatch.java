@@ -24,7 +24,7 @@ public final class FailureWatch implements AutoCloseable {
     private static final int MINUTES = 60;
 
     /** The maximum backlog of state changes. Beyond it, a failure is missed if its task is deleted immediately. */
-    private static final int MOST_STEPS = 256;
+    private static final int MAX_STEPS = 256;
 
     private final ClusterStates.Subscription updates;
     private final InstantSource clock;
@@ -32,7 +32,7 @@ public final class FailureWatch implements AutoCloseable {
     private final Map<String, Hour> services = new HashMap<>();
 
     public FailureWatch(ClusterStates states, InstantSource clock) {
-        this.updates = states.subscribe(MOST_STEPS);
+        this.updates = states.subscribe(MAX_STEPS);
         this.clock = clock;
         this.thread = Thread.ofVirtual().name("failure-watch").unstarted(this::run);
         begin(updates.seen());

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 record Form(Map<String, String> fields) {
     private static final JsonMapper JSON = new JsonMapper();
     private static final TypeReference<Map<String, String>> FIELDS = new TypeReference<>() {};
-    private static final int LARGEST_BYTES = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
 
     /** The failure for an action that was refused because the object has changed since it was shown. */
     static HttpFailure changed() {
@@ -26,7 +26,7 @@ record Form(Map<String, String> fields) {
     }
 
     static Form of(Exchange exchange) throws IOException {
-        return of(exchange, LARGEST_BYTES);
+        return of(exchange, MAX_BYTES);
     }
 
     /** Reads the form of a signed-in user, who may send more data. */

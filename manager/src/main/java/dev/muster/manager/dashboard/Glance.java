@@ -16,7 +16,7 @@ final class Glance {
      * The maximum number of cached addresses per second. More indicate a script, and those pages are built for each
      * request.
      */
-    private static final int MOST_PAGES = 500;
+    private static final int MAX_PAGES = 500;
 
     private record Seen(Moment moment, Map<String, String> pages) {}
 
@@ -36,7 +36,7 @@ final class Glance {
     /** The page for this key, from the cache or newly built. */
     String page(String key, Function<Moment, String> make) {
         Seen seen = seen();
-        return seen.pages().size() < MOST_PAGES
+        return seen.pages().size() < MAX_PAGES
                 ? seen.pages().computeIfAbsent(key, _ -> make.apply(seen.moment()))
                 : make.apply(seen.moment());
     }

@@ -25,10 +25,10 @@ final class LogFile {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-    private static final int MOST_LINES = 100_000;
+    private static final int MAX_LINES = 100_000;
 
     /** The lines are sorted in this manager's memory. */
-    private static final long MOST_BYTES = 32 << 20;
+    private static final long MAX_BYTES = 32 << 20;
 
     private final Sight sight;
     private final Semaphore turns = new Semaphore(2);
@@ -49,9 +49,9 @@ final class LogFile {
     }
 
     private void write(Exchange exchange, LogQuestion question) throws IOException {
-        var lines = new NewestLines(MOST_LINES, MOST_BYTES);
+        var lines = new NewestLines(MAX_LINES, MAX_BYTES);
         List<String> warnings = new ArrayList<>();
-        LogOptions.Builder options = question.options(sight.clock().instant()).setTail(MOST_LINES);
+        LogOptions.Builder options = question.options(sight.clock().instant()).setTail(MAX_LINES);
         var request = ServiceLogsRequest.newBuilder()
                 .setSelector(question.selector())
                 .setOptions(options)

@@ -25,13 +25,13 @@ import java.util.TreeMap;
  * thread.
  */
 final class LogLines {
-    private static final int MOST_LINES = 5000;
+    private static final int MAX_LINES = 5000;
 
     /** Lines of normal length stay far below this limit. */
-    private static final long MOST_BYTES = 4 << 20;
+    private static final long MAX_BYTES = 4 << 20;
 
     /** A browser cannot show more, and nobody can read that fast. */
-    private static final int MOST_PER_SECOND = 2000;
+    private static final int MAX_PER_SECOND = 2000;
 
     private final Sight sight;
     private final LogFile file;
@@ -62,7 +62,7 @@ final class LogLines {
             var writer = new LineWriter(out, sight.state(), question.search());
             try {
                 NewestLines page =
-                        page(question.selector(), options.setTail(most), new NewestLines(most, MOST_BYTES), writer);
+                        page(question.selector(), options.setTail(most), new NewestLines(most, MAX_BYTES), writer);
                 if (follow) {
                     follow(question.selector(), options.clearTail(), page, writer);
                 }
@@ -81,7 +81,7 @@ final class LogLines {
         if (!text.matches("[0-9]{1,9}")) {
             throw new HttpFailure(400, "tail must be a number of lines, not " + text);
         }
-        return Math.clamp(Integer.parseInt(text), 1, MOST_LINES);
+        return Math.clamp(Integer.parseInt(text), 1, MAX_LINES);
     }
 
     /**
@@ -115,7 +115,7 @@ final class LogLines {
         options.setFollow(true).addAllAfter(last.values());
         Optional<LogPlace> oldest = page.leftOut() ? Optional.of(LogOrder.of(lines.getFirst())) : Optional.empty();
         oldest.ifPresent(place -> options.setSince(place.getTime()));
-        var flood = new Flood(MOST_PER_SECOND);
+        var flood = new Flood(MAX_PER_SECOND);
         read(selector, options, response -> {
             Instant now = sight.clock().instant();
             long leftOut = flood.takeLeftOut(now);

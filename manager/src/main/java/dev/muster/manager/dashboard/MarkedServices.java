@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * refused. Any thread.
  */
 final class MarkedServices {
-    private static final int MOST = 200;
+    private static final int MAX = 200;
 
     private final Supplier<Control> control;
 
@@ -43,8 +43,8 @@ final class MarkedServices {
                 int colon = one.lastIndexOf(':');
                 all.add(new Marked(one.substring(0, colon), Long.parseLong(one.substring(colon + 1))));
             }
-            if (all.size() > MOST) {
-                throw new HttpFailure(400, "Not more than " + MOST + " services at the same time.");
+            if (all.size() > MAX) {
+                throw new HttpFailure(400, "Not more than " + MAX + " services at the same time.");
             }
             return all;
         }

@@ -32,9 +32,9 @@ final class Shells {
     private static final String SHELL = "command -v bash >/dev/null 2>&1 && exec bash; exec sh";
 
     private static final Duration IDLE = Duration.ofMinutes(30);
-    private static final int LARGEST_INPUT_BYTES = 1 << 20;
+    private static final int MAX_INPUT_BYTES = 1 << 20;
     private static final int NAME_BYTES = 16;
-    private static final int MOST_CELLS = 1000;
+    private static final int MAX_CELLS = 1000;
 
     private record Shell(String owner, Conversation<ExecInput, ExecOutput> conversation) {}
 
@@ -112,13 +112,13 @@ final class Shells {
     private static int cells(Optional<String> text) {
         return text.filter(number -> number.matches("[0-9]{1,4}"))
                 .map(Integer::parseInt)
-                .filter(number -> number > 0 && number <= MOST_CELLS)
-                .orElseThrow(() -> new HttpFailure(400, "rows and columns are numbers from 1 to " + MOST_CELLS));
+                .filter(number -> number > 0 && number <= MAX_CELLS)
+                .orElseThrow(() -> new HttpFailure(400, "rows and columns are numbers from 1 to " + MAX_CELLS));
     }
 
     /** Passes on what was typed. */
     void type(Exchange exchange) throws IOException {
-        ByteString data = ByteString.copyFrom(exchange.bodyBytes(LARGEST_INPUT_BYTES));
+        ByteString data = ByteString.copyFrom(exchange.bodyBytes(MAX_INPUT_BYTES));
         send(exchange, ExecInput.newBuilder().setData(data).build());
     }
 

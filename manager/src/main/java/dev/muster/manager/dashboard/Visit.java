@@ -15,12 +15,12 @@ import java.util.TreeMap;
  */
 record Visit(String path, UserRole role, SortedMap<String, String> query, LogQuestion logs) {
     /** More parameters than any page uses. */
-    private static final int MOST_PARAMETERS = 20;
+    private static final int MAX_PARAMETERS = 20;
 
     static Visit of(Exchange exchange, String path) {
         var query = new TreeMap<String, String>();
         exchange.queryNames().stream()
-                .limit(MOST_PARAMETERS)
+                .limit(MAX_PARAMETERS)
                 .forEach(name -> query.put(name, exchange.query(name).orElse("")));
         return new Visit(path, exchange.caller().role(), query, LogQuestion.of(exchange::queryAll));
     }

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
  */
 final class ContainerClaims {
     /** Limited because the attachments are written with the node at each start and stop of a container. */
-    private static final int MOST = 500;
+    private static final int MAX = 500;
 
-    private static final int MOST_NAMES = 16;
+    private static final int MAX_NAMES = 16;
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,127}");
 
     private ContainerClaims() {}
@@ -61,12 +61,12 @@ final class ContainerClaims {
             var answer = response.addAnswersBuilder();
             var reference = one.getPlace().getNetworkId();
             var network = state.network(reference).or(() -> state.networkNamed(reference));
-            if (response.getAnswersCount() > MOST) {
+            if (response.getAnswersCount() > MAX) {
                 answer.setRefusal(
-                        "the stand-alone containers of a node have at most " + MOST + " places in overlay networks");
+                        "the stand-alone containers of a node have at most " + MAX + " places in overlay networks");
             } else if (!hasProperNames(one)) {
                 answer.setRefusal(
-                        "a container has up to " + MOST_NAMES + " names in a network, each of the form " + NAME);
+                        "a container has up to " + MAX_NAMES + " names in a network, each of the form " + NAME);
             } else if (network.isEmpty()) {
                 answer.setRefusal("network " + reference + " not found");
             } else if (!network.get().getSpec().getAttachable()) {
@@ -82,7 +82,7 @@ final class ContainerClaims {
         var names = wanted.getPlace().getAliasesList();
         return NAME.matcher(wanted.getRun()).matches()
                 && !names.isEmpty()
-                && names.size() <= MOST_NAMES
+                && names.size() <= MAX_NAMES
                 && names.stream().allMatch(NAME.asMatchPredicate());
     }
 

@@ -43,7 +43,7 @@ final class Dispatcher implements AutoCloseable {
     private static final double JITTER = 0.1;
 
     /** The longest wait for updates before the clock is read again, because the clock may be set meanwhile. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     private final ClusterStates.Subscription updates;
     private final ClusterStates states;
@@ -108,7 +108,7 @@ final class Dispatcher implements AutoCloseable {
             while (!isClosed()) {
                 updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
                                 .map(Dispatcher::bounded)
-                                .orElse(LONGEST_WAIT))
+                                .orElse(MAX_WAIT))
                         .ifPresent(this::deliver);
                 moveFeedsOn();
                 letStopsGo();
@@ -157,7 +157,7 @@ final class Dispatcher implements AutoCloseable {
     AgentSession register(String nodeId, String address, SessionRequest request, LatestOutlet<SessionMessage> outlet) {
         requireNode(nodeId);
         if (!registrations.admit(nodeId)) {
-            throw DispatcherStatus.tooManyRegistrations(nodeId, RegistrationLimit.MOST, RegistrationLimit.WINDOW);
+            throw DispatcherStatus.tooManyRegistrations(nodeId, RegistrationLimit.MAX, RegistrationLimit.WINDOW);
         }
         NodeClaims.requireModest(nodeId, request.getDescription());
         var dataPathAddress =
@@ -253,7 +253,7 @@ final class Dispatcher implements AutoCloseable {
         session(nodeId, sessionId);
         NodeClaims.requireModest(nodeId, description);
         if (!descriptions.admit(nodeId)) {
-            throw DispatcherStatus.tooManyDescriptions(nodeId, RegistrationLimit.MOST, RegistrationLimit.WINDOW);
+            throw DispatcherStatus.tooManyDescriptions(nodeId, RegistrationLimit.MAX, RegistrationLimit.WINDOW);
         }
         require(nodeReports.describe(nodeId, description).orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
     }
@@ -332,7 +332,7 @@ final class Dispatcher implements AutoCloseable {
         long now = nanoTime.getAsLong();
         lock.lock();
         try {
-            if (feedsBehind && now - feedsMovedNanos >= LONGEST_WAIT.toNanos()) {
+            if (feedsBehind && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
                 feeds().forEach(feed -> feed.mark(tables, TableChanges.NONE));
                 feedsBehind = false;
                 feedsMovedNanos = now;
@@ -390,6 +390,6 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private static Duration bounded(Duration wait) {
-        return wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT;
+        return wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT;
     }
 }

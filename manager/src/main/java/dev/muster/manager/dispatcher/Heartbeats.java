@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  */
 final class Heartbeats {
     /** The longest planned sleep between two checks. A longer one means that the process stood still. */
-    static final Duration LONGEST_REST = Duration.ofSeconds(1);
+    static final Duration MAX_REST = Duration.ofSeconds(1);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Life> lives = new HashMap<>();
@@ -105,7 +105,7 @@ final class Heartbeats {
         var silent = new ArrayList<Silent>();
         lock.lock();
         try {
-            long stoodStill = now - restingSinceNanos - LONGEST_REST.toNanos();
+            long stoodStill = now - restingSinceNanos - MAX_REST.toNanos();
             if (stoodStill > 0) {
                 lives.replaceAll((_, life) -> life.later(stoodStill, now));
             }

@@ -18,7 +18,7 @@ final class NodeClaims {
     /** Several hundred times the size of a normal description. */
     private static final int DESCRIPTION_LIMIT_BYTES = 64 * 1024;
 
-    private static final int MOST_KEYS = 2;
+    private static final int MAX_KEYS = 2;
 
     /** The default hostname: the beginning of the container's id. */
     private static final Pattern SHORT_ID = Pattern.compile("[0-9a-f]{12}");
@@ -56,7 +56,7 @@ final class NodeClaims {
     private static NodeDescription withOwnKeys(ClusterState state, Node node, NodeDescription said) {
         var known = node.getDescription().getNetwork().getTunnelKeysList();
         var named = said.getNetwork().getTunnelKeysList();
-        if (named.equals(known) || (!named.isEmpty() && named.size() <= MOST_KEYS && !othersHave(state, node, named))) {
+        if (named.equals(known) || (!named.isEmpty() && named.size() <= MAX_KEYS && !othersHave(state, node, named))) {
             return said;
         }
         return said.toBuilder()

@@ -146,8 +146,8 @@ final class NodePresence {
     Duration untilNextPass() {
         return heartbeats
                 .untilNextDeadline()
-                .filter(wait -> wait.compareTo(Heartbeats.LONGEST_REST) < 0)
-                .orElse(Heartbeats.LONGEST_REST);
+                .filter(wait -> wait.compareTo(Heartbeats.MAX_REST) < 0)
+                .orElse(Heartbeats.MAX_REST);
     }
 
     private static Duration timeToLive(ClusterState state) {

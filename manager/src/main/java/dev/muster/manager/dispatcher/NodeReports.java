@@ -30,7 +30,7 @@ final class NodeReports {
     private static final System.Logger LOG = System.getLogger(NodeReports.class.getName());
 
     /** Others write a node too (allocator, users), but each only now and then. */
-    private static final int MOST_TRIES = 10;
+    private static final int MAX_TRIES = 10;
 
     /**
      * How long the tasks of a daemon that has stopped in order stay. An upgrade on a busy host takes under a minute. A
@@ -132,7 +132,7 @@ final class NodeReports {
      */
     List<String> move(Collection<String> nodeIds, NodeState to, String message, Predicate<Node> applies) {
         var open = List.copyOf(nodeIds);
-        for (int tries = 0; tries < MOST_TRIES && !open.isEmpty(); tries++) {
+        for (int tries = 0; tries < MAX_TRIES && !open.isEmpty(); tries++) {
             var proposed = new ArrayList<String>();
             var changeSets = new ArrayList<ChangeSet>();
             for (var nodeId : open) {
@@ -172,7 +172,7 @@ final class NodeReports {
 
     private Optional<ProposalResult> write(String nodeId, boolean always, UnaryOperator<Node> change) {
         ProposalResult result = new ProposalResult.Refused("node " + nodeId + " has too many concurrent updates");
-        for (int tries = 0; tries < MOST_TRIES; tries++) {
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
             var node = states.current().node(nodeId);
             if (node.isEmpty()) {
                 return Optional.empty();

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  */
 final class RegistrationLimit {
     /** Swarm's limit. */
-    static final int MOST = 3;
+    static final int MAX = 3;
 
     static final Duration WINDOW = Duration.ofSeconds(8);
 
@@ -41,7 +41,7 @@ final class RegistrationLimit {
             while (!times.isEmpty() && now - times.getFirst() >= WINDOW.toNanos()) {
                 times.removeFirst();
             }
-            if (times.size() >= MOST) {
+            if (times.size() >= MAX) {
                 return false;
             }
             times.addLast(now);

@@ -32,13 +32,13 @@ final class TaskReports {
     private static final System.Logger LOG = System.getLogger(TaskReports.class.getName());
 
     /** A task is written by loops too, at most a few times in its life. */
-    private static final int MOST_TRIES = 10;
+    private static final int MAX_TRIES = 10;
 
     /** Tasks proposed at the same time: an entry of this many statuses stays far below its bound. */
-    private static final int MOST_AT_ONCE = 500;
+    private static final int MAX_AT_ONCE = 500;
 
     /** Users read this; a whole log in an error text would be kept in memory by every manager. */
-    private static final int MOST_TEXT = 4096;
+    private static final int MAX_TEXT = 4096;
 
     private final ClusterStates states;
     private final Proposer proposer;
@@ -58,8 +58,8 @@ final class TaskReports {
      */
     Optional<ProposalResult> record(String nodeId, List<UpdateTaskStatusRequest.Update> updates) {
         var open = List.copyOf(latest(updates).entrySet());
-        for (int from = 0; from < open.size(); from += MOST_AT_ONCE) {
-            var failure = recordSome(nodeId, open.subList(from, Math.min(open.size(), from + MOST_AT_ONCE)));
+        for (int from = 0; from < open.size(); from += MAX_AT_ONCE) {
+            var failure = recordSome(nodeId, open.subList(from, Math.min(open.size(), from + MAX_AT_ONCE)));
             if (failure.isPresent()) {
                 return failure;
             }
@@ -70,7 +70,7 @@ final class TaskReports {
     private Optional<ProposalResult> recordSome(String nodeId, Collection<Map.Entry<String, TaskStatus>> reports) {
         var open = List.copyOf(reports);
         Optional<ProposalResult> failure = Optional.empty();
-        for (int tries = 0; tries < MOST_TRIES && !open.isEmpty(); tries++) {
+        for (int tries = 0; tries < MAX_TRIES && !open.isEmpty(); tries++) {
             var state = states.current();
             var now = clock.instant();
             var proposed = new ArrayList<Map.Entry<String, TaskStatus>>();
@@ -162,6 +162,6 @@ final class TaskReports {
     }
 
     private static String bounded(String text) {
-        return text.length() <= MOST_TEXT ? text : text.substring(0, MOST_TEXT) + "…";
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "…";
     }
 }

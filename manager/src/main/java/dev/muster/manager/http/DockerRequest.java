@@ -21,7 +21,7 @@ import java.util.Set;
 /** A request of a Docker client. Invalid values are refused with status 400. */
 public record DockerRequest(Exchange exchange) {
     /** A config of the largest size is 1.4 MB in base64. */
-    private static final int LARGEST_BODY_BYTES = 8 << 20;
+    private static final int MAX_BODY_BYTES = 8 << 20;
 
     /** The path parameter that holds the version of the API which the client speaks. */
     public static final String API_VERSION = "api-version";
@@ -122,7 +122,7 @@ public record DockerRequest(Exchange exchange) {
     /** The body as a JSON tree. */
     public JsonNode body() {
         try {
-            byte[] bytes = exchange.bodyBytes(LARGEST_BODY_BYTES);
+            byte[] bytes = exchange.bodyBytes(MAX_BODY_BYTES);
             if (bytes.length == 0) {
                 throw new HttpFailure(400, "invalid JSON: got EOF while reading request body");
             }

@@ -31,7 +31,7 @@ public final class EventFeed implements AutoCloseable {
     /**
      * The number of changes that can wait to be compared. Each gets its own events, even if its object is short-lived.
      */
-    private static final int MOST_STEPS = 256;
+    private static final int MAX_STEPS = 256;
 
     /** How often the feed checks whether this node has become a manager or is no longer one. */
     private static final Duration PULSE = Duration.ofSeconds(2);
@@ -105,7 +105,7 @@ public final class EventFeed implements AutoCloseable {
         try {
             updates.close();
             if (!closed) {
-                updates = source.subscribe(MOST_STEPS);
+                updates = source.subscribe(MAX_STEPS);
                 followed = source;
                 beginning = clock.instant();
                 events.removeIf(event -> !event.local());

@@ -15,13 +15,13 @@ import java.util.Map;
 public final class LoginDelays {
     private static final int FREE_FAILURES = 5;
     private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(60);
 
     /** After this time without a failure, the count is reset. */
     private static final Duration MEMORY = Duration.ofMinutes(15);
 
     /** The maximum number of entries; the oldest are dropped first. */
-    private static final int MOST = 10_000;
+    private static final int MAX = 10_000;
 
     private static final int GROUPS_OF_SUBNET = 4;
 
@@ -37,16 +37,16 @@ public final class LoginDelays {
         }
         int doubled = Math.min(known.count() - FREE_FAILURES, Long.numberOfTrailingZeros(1 << 6));
         var delay = FIRST.multipliedBy(1L << doubled);
-        var left = Duration.between(now, known.last().plus(delay.compareTo(LONGEST) < 0 ? delay : LONGEST));
+        var left = Duration.between(now, known.last().plus(delay.compareTo(MAX_DURATION) < 0 ? delay : MAX_DURATION));
         // A clock that was set back must not keep anybody out for longer.
-        return left.isNegative() || left.compareTo(LONGEST) > 0 ? Duration.ZERO : left;
+        return left.isNegative() || left.compareTo(MAX_DURATION) > 0 ? Duration.ZERO : left;
     }
 
     public synchronized void failed(String name, String address, Instant now) {
         failures.values().removeIf(old -> old.last().plus(MEMORY).isBefore(now));
         var key = key(name, address);
         var before = failures.remove(key);
-        if (failures.size() >= MOST) {
+        if (failures.size() >= MAX) {
             failures.remove(failures.keySet().iterator().next());
         }
         failures.put(key, new Failures(before == null ? 1 : before.count() + 1, now));

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  */
 public final class SessionEnds {
     /** No session lasts longer, however much it is used. */
-    public static final Duration LONGEST = Duration.ofDays(7);
+    public static final Duration MAX_DURATION = Duration.ofDays(7);
 
     /** The name of sessions that began with a link. */
     public static final String OF_LINK = "";
@@ -21,8 +21,8 @@ public final class SessionEnds {
     /** The start of the names of people whom an identity provider has signed in. */
     public static final String OF_PROVIDER = "oidc:";
 
-    static final int MOST_OF_ONE = 16;
-    static final int MOST_PEOPLE = 1000;
+    static final int MAX_OF_ONE = 16;
+    static final int MAX_PEOPLE = 1000;
 
     private SessionEnds() {}
 
@@ -59,7 +59,7 @@ public final class SessionEnds {
     }
 
     private static DashboardState with(DashboardState state, EndedSessions more, Instant now) {
-        long oldest = now.minus(LONGEST).toEpochMilli();
+        long oldest = now.minus(MAX_DURATION).toEpochMilli();
         var next = state.toBuilder().clearEnded();
         var mine = more;
         for (var one : state.getEndedList()) {
@@ -70,7 +70,7 @@ public final class SessionEnds {
             }
         }
         next.addEnded(bounded(mine, oldest));
-        while (next.getEndedCount() > MOST_PEOPLE) {
+        while (next.getEndedCount() > MAX_PEOPLE) {
             next.setBeganBeforeMs(Math.max(next.getBeganBeforeMs(), latest(next.getEnded(0)) + 1))
                     .removeEnded(0);
         }
@@ -87,7 +87,7 @@ public final class SessionEnds {
     private static EndedSessions bounded(EndedSessions sessions, long oldest) {
         var began = new TreeSet<>(sessions.getBeganMsList());
         long before = sessions.getBeganBeforeMs();
-        while (began.size() > MOST_OF_ONE) {
+        while (began.size() > MAX_OF_ONE) {
             before = Math.max(before, began.removeFirst() + 1);
         }
         long known = Math.max(before, oldest);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogBroker {
     /** Each reader costs one thread per task on every node that it reads from. */
-    static final int MOST_READERS = 200;
+    static final int MAX_READERS = 200;
 
     private final ClusterStates states;
     private final LongSupplier nanoTime;
@@ -164,8 +164,8 @@ public final class LogBroker {
             if (term == null) {
                 return Optional.of("no logs: this manager is not the leader");
             }
-            if (subscriptions.size() >= MOST_READERS) {
-                return Optional.of("no logs: " + MOST_READERS + " other clients are reading logs; try again later");
+            if (subscriptions.size() >= MAX_READERS) {
+                return Optional.of("no logs: " + MAX_READERS + " other clients are reading logs; try again later");
             }
             subscriptions.put(subscription.id(), subscription);
             return Optional.empty();

@@ -35,7 +35,7 @@ final class LogReading implements AutoCloseable {
     static final Duration SILENCE_BOUND = Duration.ofSeconds(15);
 
     /** The maximum number of retries for a node whose stream breaks, without a line from it in between. */
-    private static final int MOST_BREAKS = 3;
+    private static final int MAX_BREAKS = 3;
 
     /** A follower waits this long for a node's older lines. Agents of earlier versions never say that they have none. */
     static final Duration ORDER_BOUND = Duration.ofSeconds(2);
@@ -301,7 +301,7 @@ final class LogReading implements AutoCloseable {
 
     private void brokeOff(String nodeId, Progress progress, String why) {
         progress.breaks++;
-        if (progress.breaks > MOST_BREAKS) {
+        if (progress.breaks > MAX_BREAKS) {
             miss(nodeId, progress, "node " + name(nodeId) + " broke off: " + why);
         } else {
             progress.move(Step.WAITING, nanoTime.getAsLong());

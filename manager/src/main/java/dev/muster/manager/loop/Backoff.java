@@ -10,7 +10,7 @@ record Backoff(int failures) {
     private static final Duration FIRST = Duration.ofMillis(50);
 
     /** Long enough to cost nothing, short enough for an operator who has just repaired the cause. */
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(10);
 
     private static final int DOUBLINGS = 8;
 
@@ -24,6 +24,6 @@ record Backoff(int failures) {
             return Duration.ZERO;
         }
         var pause = FIRST.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS));
-        return pause.compareTo(LONGEST) < 0 ? pause : LONGEST;
+        return pause.compareTo(MAX_DURATION) < 0 ? pause : MAX_DURATION;
     }
 }

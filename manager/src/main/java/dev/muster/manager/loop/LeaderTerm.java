@@ -31,7 +31,7 @@ public final class LeaderTerm implements AutoCloseable {
     private static final Duration CLOSE_BOUND = Duration.ofSeconds(5);
 
     /** How long a loop waits at most before it looks at its clock again: that clock may be set while it waits. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
     private final Leadership leadership;
     private final ClusterStates states;
@@ -178,12 +178,12 @@ public final class LeaderTerm implements AutoCloseable {
             var _ = closed.await(wait(Duration.between(now, driver.notBefore())).toNanos(), TimeUnit.NANOSECONDS);
         } else {
             driver.awaitTouch(wait(
-                    driver.nextWakeup().map(at -> Duration.between(now, at)).orElse(LONGEST_WAIT)));
+                    driver.nextWakeup().map(at -> Duration.between(now, at)).orElse(MAX_WAIT)));
         }
     }
 
     private static Duration wait(Duration duration) {
-        return duration.compareTo(LONGEST_WAIT) < 0 ? duration : LONGEST_WAIT;
+        return duration.compareTo(MAX_WAIT) < 0 ? duration : MAX_WAIT;
     }
 
     private void requireOpen() {

@@ -32,7 +32,7 @@ public final class ClusterFigures {
                 .filter(network -> !network.getPendingDelete() && !PredefinedNetwork.is(network))
                 .forEach(network -> addNetwork(state, network, networks, to));
         to.gauge("muster_metrics_dropped_series", "Services and networks that have no series of their own")
-                .add(Math.max(0, state.services().size() - OwnLabels.MOST) + networks.dropped());
+                .add(Math.max(0, state.services().size() - OwnLabels.MAX) + networks.dropped());
     }
 
     private static void addSilence(ClusterState state, Families to) {

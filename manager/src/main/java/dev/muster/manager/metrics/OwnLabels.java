@@ -13,18 +13,18 @@ import java.util.stream.Collectors;
  * share one series, so that Prometheus' memory does not depend on how many objects users create. Immutable.
  */
 record OwnLabels(Set<String> others) {
-    static final int MOST = 10_000;
+    static final int MAX = 10_000;
     static final String OTHER = "other";
 
     static <T> OwnLabels of(Collection<T> objects, Function<T, String> id, Function<T, Meta> meta) {
-        if (objects.size() <= MOST) {
+        if (objects.size() <= MAX) {
             return new OwnLabels(Set.of());
         }
         return new OwnLabels(objects.stream()
                 .sorted(Comparator.comparing((T object) ->
                                 Timestamps.instant(meta.apply(object).getCreatedAt()))
                         .thenComparing(id))
-                .skip(MOST)
+                .skip(MAX)
                 .map(id)
                 .collect(Collectors.toUnmodifiableSet()));
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class Attempts {
     /** Withdrawals are rare: after that many in one term something is wrong, and outcomes are better left open. */
-    static final int MOST_WITHDRAWN = 10_000;
+    static final int MAX_WITHDRAWN = 10_000;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition through = lock.newCondition();
@@ -51,7 +51,7 @@ final class Attempts {
         try {
             enter(ofTerm);
             if (ofTerm == term && !withdrawn.contains(attempt)) {
-                if (withdrawn.size() >= MOST_WITHDRAWN) {
+                if (withdrawn.size() >= MAX_WITHDRAWN) {
                     return false;
                 }
                 withdrawn.add(attempt);

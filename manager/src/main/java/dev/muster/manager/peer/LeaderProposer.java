@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  */
 public final class LeaderProposer implements Proposer {
     /** Longer than any election; after that it is better to report an error to the user. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /** A leader that died has been replaced by then. If not, there may be too few managers for another. */
     private static final Duration ATTENDANCE_LOOK = Duration.ofSeconds(3);
@@ -144,7 +144,7 @@ public final class LeaderProposer implements Proposer {
         /** False if there is no time left, nobody can lead, or the caller is to stop. */
         boolean pause() {
             long waited = nanoTime.getAsLong() - began;
-            if (over.isPresent() || Thread.currentThread().isInterrupted() || waited >= PATIENCE.toNanos()) {
+            if (over.isPresent() || Thread.currentThread().isInterrupted() || waited >= TIMEOUT.toNanos()) {
                 return false;
             }
             if (waited >= nextLook) {

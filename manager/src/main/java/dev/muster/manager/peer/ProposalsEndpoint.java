@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class ProposalsEndpoint extends ProposalsGrpc.ProposalsImplBase {
     /** As many change sets as share one entry; a user's change is one change set. */
-    private static final int MOST_CHANGE_SETS = 1_000;
+    private static final int MAX_CHANGE_SETS = 1_000;
 
     /** How long a withdrawal waits for a proposal that is on its way; the caller then asks again. */
     private static final Duration WITHDRAWAL = Duration.ofSeconds(3);
@@ -33,10 +33,10 @@ public final class ProposalsEndpoint extends ProposalsGrpc.ProposalsImplBase {
 
     @Override
     public void propose(ProposeRequest request, StreamObserver<ProposeResponse> responses) {
-        if (request.getChangeSetsCount() == 0 || request.getChangeSetsCount() > MOST_CHANGE_SETS) {
+        if (request.getChangeSetsCount() == 0 || request.getChangeSetsCount() > MAX_CHANGE_SETS) {
             responses.onError(Status.INVALID_ARGUMENT
                     .withDescription(
-                            "1 to " + MOST_CHANGE_SETS + " change sets at a time, not " + request.getChangeSetsCount())
+                            "1 to " + MAX_CHANGE_SETS + " change sets at a time, not " + request.getChangeSetsCount())
                     .asRuntimeException());
             return;
         }

@@ -28,7 +28,7 @@ public final class FailureMemory {
     private static final Duration LATELY = Duration.ofMinutes(5);
 
     /** Nodes that a task remembers: one that restarts without a pause may fail on very many. */
-    private static final int MOST_NODES = 8;
+    private static final int MAX_NODES = 8;
 
     private FailureMemory() {}
 
@@ -58,7 +58,7 @@ public final class FailureMemory {
                     .build());
         }
         kept.sort(Comparator.comparing(failures -> Timestamps.instant(failures.getAt(failures.getAtCount() - 1))));
-        return List.copyOf(kept.subList(Math.max(0, kept.size() - MOST_NODES), kept.size()));
+        return List.copyOf(kept.subList(Math.max(0, kept.size() - MAX_NODES), kept.size()));
     }
 
     /** The nodes that are the last choice for a revision, by what its tasks remember. */

@@ -39,7 +39,7 @@ final class ProposalQueue implements AutoCloseable {
      * Longer than an election and a slow disk; after that it is better to tell the caller that the outcome is not
      * known.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Puts an entry into the log of this leadership. */
     interface Log {
@@ -118,7 +118,7 @@ final class ProposalQueue implements AutoCloseable {
             mine.forEach(one ->
                     ProposalGate.refusal(state, one.changeSet).or(() -> full).ifPresent(one::complete));
             enqueue(mine.stream().filter(one -> one.result == null).toList());
-            var _ = done.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = done.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -171,7 +171,7 @@ final class ProposalQueue implements AutoCloseable {
 
     /** Under the lock, which is free while this waits for room. */
     private void enqueue(Waiting one) throws InterruptedException {
-        long nanos = PATIENCE.toNanos();
+        long nanos = TIMEOUT.toNanos();
         while (!closed && waitingBytes + one.bytes > MAX_WAITING_BYTES && nanos > 0) {
             work.signal();
             nanos = room.awaitNanos(nanos);
@@ -180,7 +180,7 @@ final class ProposalQueue implements AutoCloseable {
             one.complete(refused());
         } else if (nanos <= 0) {
             one.complete(new ProposalResult.Refused(
-                    "too many changes are waiting for the log, none of them was taken for " + PATIENCE));
+                    "too many changes are waiting for the log, none of them was taken for " + TIMEOUT));
         } else {
             waiting.add(one);
             waitingBytes += one.bytes;

@@ -40,7 +40,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
     /** Several times what a busy machine takes. */
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final RaftConfig config;
     private final RaftServer server;
@@ -302,7 +302,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     public void close() {
         watch.close();
         try {
-            RatisClose.close(server, server.getId().toString(), CLOSE_PATIENCE);
+            RatisClose.close(server, server.getId().toString(), CLOSE_TIMEOUT);
         } catch (IOException e) {
             throw new RaftException("Raft did not stop cleanly: " + e.getMessage(), e);
         }

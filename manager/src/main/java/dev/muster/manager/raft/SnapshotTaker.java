@@ -28,13 +28,13 @@ final class SnapshotTaker {
      * A snapshot is due when the log has grown by this much, and by more than the size of the last snapshot, however
      * few entries that were: the log fills the disk, and a restart reads all of it.
      */
-    private static final long LEAST_LOG_BYTES = 128L * 1024 * 1024;
+    private static final long MIN_LOG_BYTES = 128L * 1024 * 1024;
 
     /**
      * The most entries that are kept for other members, about 50 MB of memory: Ratis keeps the position of each, and a
      * start reads them all.
      */
-    private static final long MOST_KEPT = 500_000;
+    private static final long MAX_KEPT = 500_000;
 
     /** A state of this size is written in a moment, so that there is no reason to delay its snapshot. */
     private static final long SMALL_BYTES = 16L * 1024 * 1024;
@@ -92,7 +92,7 @@ final class SnapshotTaker {
         offered = new Offer(state, at);
         beginIfDue(false);
         long end = newest - keptForSlowFollowers(state);
-        if (end > reported && !(end - reported < MOST_KEPT && disk.ample() && needed.test(end))) {
+        if (end > reported && !(end - reported < MAX_KEPT && disk.ample() && needed.test(end))) {
             reported = end;
             return OptionalLong.of(end);
         }
@@ -136,7 +136,7 @@ final class SnapshotTaker {
         long interval = interval(state);
         boolean due = early
                 || at.getIndex() - newest >= interval
-                || loggedBytes > Math.max(LEAST_LOG_BYTES, writtenBytes)
+                || loggedBytes > Math.max(MIN_LOG_BYTES, writtenBytes)
                 || holdsRemoved(state, at.getIndex(), interval);
         if (at.getIndex() >= notBefore && due) {
             cancelled = false;

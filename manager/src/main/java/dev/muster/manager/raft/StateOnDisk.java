@@ -20,7 +20,7 @@ import org.apache.ratis.util.SizeInBytes;
  */
 public final class StateOnDisk {
     /** A record is a part of an entry at most. */
-    private static final SizeInBytes LARGEST_RECORD = SizeInBytes.valueOf("8MB");
+    private static final SizeInBytes MAX_RECORD = SizeInBytes.valueOf("8MB");
 
     private final Path group;
     private final Sealer sealer;
@@ -80,7 +80,7 @@ public final class StateOnDisk {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
-                    LARGEST_RECORD,
+                    MAX_RECORD,
                     RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION,
                     null,
                     this::apply);

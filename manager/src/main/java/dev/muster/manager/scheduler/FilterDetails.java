@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
  */
 final class FilterDetails {
     /** How many items of each kind are named. */
-    private static final int MOST = 3;
+    private static final int MAX = 3;
 
     /** The maximum length of a name that users chose. */
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     private static final long MEBIBYTE = 1L << 20;
     private static final long GIBIBYTE = 1L << 30;
@@ -150,8 +150,8 @@ final class FilterDetails {
     }
 
     private static String list(Collection<String> parts, String separator) {
-        var text = parts.stream().limit(MOST).collect(Collectors.joining(separator));
-        return parts.size() > MOST ? text + separator + "…" : text;
+        var text = parts.stream().limit(MAX).collect(Collectors.joining(separator));
+        return parts.size() > MAX ? text + separator + "…" : text;
     }
 
     private static String nodes(long count) {
@@ -178,7 +178,7 @@ final class FilterDetails {
     }
 
     private static String cut(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
     }
 
     private static String memory(long bytes) {

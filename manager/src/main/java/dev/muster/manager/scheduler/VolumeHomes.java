@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class VolumeHomes {
     /** How many nodes and volumes a text names; limited because the text is stored with the task. */
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private final ClusterState state;
     private final TaskGroup group;
@@ -113,7 +113,7 @@ final class VolumeHomes {
         var note = all.stream()
                 .flatMap(volume ->
                         note(volume, node, last.isPresent(), removed).or(() -> apart(volume, node, sharers)).stream())
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .collect(Collectors.joining("; "));
         return note.isEmpty() ? task : task.toBuilder().setPlacementNote(note).build();
     }
@@ -135,7 +135,7 @@ final class VolumeHomes {
     private Optional<String> note(String volume, Node node, boolean ranBefore, boolean removed) {
         var elsewhere = state.nodesWithVolume(volume).stream()
                 .filter(id -> !id.equals(node.getId()))
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .flatMap(id -> state.node(id).stream())
                 .map(FilterDetails::name)
                 .collect(Collectors.joining(", "));
@@ -167,7 +167,7 @@ final class VolumeHomes {
                 : Explanation.of(filters, homes, former) + "; ";
         var here = volumes.stream()
                 .filter(volume -> has(home, volume))
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .toList();
         return reasons + (here.size() == 1 ? "volume " : "volumes ") + String.join(", ", here)
                 + (here.size() == 1 ? " is on " : " are on ") + FilterDetails.name(home)

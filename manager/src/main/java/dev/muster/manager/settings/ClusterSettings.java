@@ -13,7 +13,7 @@ public final class ClusterSettings {
 
     public static final Duration HEARTBEAT_PERIOD = Duration.ofSeconds(5);
     public static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(90);
-    public static final Duration SHORTEST_CERTIFICATE_LIFETIME = Duration.ofHours(1);
+    public static final Duration MIN_CERTIFICATE_LIFETIME = Duration.ofHours(1);
     public static final int DATA_PATH_PORT = 4789;
     public static final int SUBNET_SIZE = 24;
 

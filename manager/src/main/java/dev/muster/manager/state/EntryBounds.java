@@ -14,7 +14,7 @@ public final class EntryBounds {
     private static final int ENTRY_OVERHEAD = 64;
 
     private static final int CHANGE_SET_OVERHEAD = 8;
-    private static final int LARGEST_SHOWN = 3;
+    private static final int MAX_SHOWN = 3;
 
     private EntryBounds() {}
 
@@ -36,7 +36,7 @@ public final class EntryBounds {
     public static ProposalResult.TooLarge refusal(ChangeSet changeSet) {
         var largest = changeSet.getChangesList().stream()
                 .sorted(Comparator.comparingInt(Change::getSerializedSize).reversed())
-                .limit(LARGEST_SHOWN)
+                .limit(MAX_SHOWN)
                 .map(EntryBounds::describe)
                 .toList();
         return new ProposalResult.TooLarge(bytes(changeSet), limit(), List.copyOf(largest));

@@ -22,7 +22,7 @@ final class NodeRecord {
      * The most tasks that a node can report: more than any host runs, so that a broken agent cannot fill the leader's
      * memory.
      */
-    private static final int MOST_TASKS = 10_000;
+    private static final int MAX_TASKS = 10_000;
 
     private static final int KIB_PER_MIB = 1024;
 
@@ -72,7 +72,7 @@ final class NodeRecord {
         taskStep = step;
         tasks.values().removeIf(task -> task.isOver(step));
         for (int i = 0; i < latest.getTasksCount(); i++) {
-            if (tasks.size() < MOST_TASKS || tasks.containsKey(latest.getTasks(i))) {
+            if (tasks.size() < MAX_TASKS || tasks.containsKey(latest.getTasks(i))) {
                 tasks.computeIfAbsent(latest.getTasks(i), _ -> new TaskRecord())
                         .note(step, latest.getTaskCpuPercent(i), latest.getTaskMemoryKib(i));
             }
@@ -90,7 +90,7 @@ final class NodeRecord {
     }
 
     private static boolean sound(NodeUsage usage) {
-        return usage.getTasksCount() <= MOST_TASKS
+        return usage.getTasksCount() <= MAX_TASKS
                 && usage.getTaskCpuPercentCount() == usage.getTasksCount()
                 && usage.getTaskMemoryKibCount() == usage.getTasksCount();
     }
@@ -107,7 +107,7 @@ final class NodeRecord {
             }
         }
         for (int i : changed.values()) {
-            if (change.getTaskMemoryKib(i) > 0 && next.getTasksCount() < MOST_TASKS) {
+            if (change.getTaskMemoryKib(i) > 0 && next.getTasksCount() < MAX_TASKS) {
                 add(next, change, i);
             }
         }

@@ -15,7 +15,7 @@ class StrangerLimitsTest {
 
     @Test
     void oneAddressDoesNotKeepTheOthersOut() {
-        for (int port = 1; port <= StrangerLimits.MOST_OF_AN_ADDRESS; port++) {
+        for (int port = 1; port <= StrangerLimits.MAX_OF_AN_ADDRESS; port++) {
             assertThat(strangers.enter(peer("10.0.0.1", port))).isTrue();
         }
         assertThat(strangers.enter(peer("10.0.0.1", 9999))).isFalse();
@@ -28,7 +28,7 @@ class StrangerLimitsTest {
 
     @Test
     void allOfThemTogetherAreBounded() {
-        for (int i = 0; i < StrangerLimits.MOST; i++) {
+        for (int i = 0; i < StrangerLimits.MAX; i++) {
             assertThat(strangers.enter(peer("10.0." + i / 250 + "." + i % 250, 1)))
                     .isTrue();
         }

@@ -382,7 +382,7 @@ class ManagerNodeTest {
         var stranger = stranger();
         try {
             var calls = NodeCaGrpc.newBlockingStub(stranger);
-            for (int i = 0; i < StrangerLimits.MOST_CALLS; i++) {
+            for (int i = 0; i < StrangerLimits.MAX_CALLS; i++) {
                 assertThat(calls.rootCertificate(RootCertificateRequest.getDefaultInstance())
                                 .getCertificatePem()
                                 .isEmpty())

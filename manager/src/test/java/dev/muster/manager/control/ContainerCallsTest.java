@@ -82,7 +82,7 @@ class ContainerCallsTest {
                 ContainerRequest.newBuilder().setPath("/containers/ab12/json").build();
         var task = cluster.control.containers().find("web");
         var open = new ArrayList<Conversation<ExecInput, ExecOutput>>();
-        for (int i = 0; i < ContainerCalls.MOST; i++) {
+        for (int i = 0; i < ContainerCalls.MAX; i++) {
             open.add(cluster.control.containers().ask(task, request));
         }
         assertThat(ordered.getFirst())

@@ -188,7 +188,7 @@ class ExecsTest {
     @Test
     void thereAreOnlySoManyAtATime() {
         var open = new ArrayList<Conversation<ExecInput, ExecOutput>>();
-        for (int i = 0; i < Execs.MOST; i++) {
+        for (int i = 0; i < Execs.MAX; i++) {
             open.add(open("web"));
         }
         assertThatThrownBy(() -> open("web"))

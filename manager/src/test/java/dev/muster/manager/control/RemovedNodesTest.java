@@ -51,7 +51,7 @@ class RemovedNodesTest {
     @Test
     void ofThoseThatWereManagersTheLastThousandAreRemembered() {
         var cluster = fixture.state().cluster().orElseThrow().toBuilder();
-        for (int i = 0; i <= Nodes.MOST_FORMER_MANAGERS; i++) {
+        for (int i = 0; i <= Nodes.MAX_FORMER_MANAGERS; i++) {
             cluster.addRemovedNodes(RemovedNode.newBuilder().setNodeId("former" + i));
         }
         fixture.change(changes -> changes.update(cluster.build()));
@@ -59,8 +59,8 @@ class RemovedNodesTest {
         remove("w1");
 
         assertThat(removed())
-                .hasSize(Nodes.MOST_FORMER_MANAGERS + 1)
+                .hasSize(Nodes.MAX_FORMER_MANAGERS + 1)
                 .startsWith("former1")
-                .endsWith("former" + Nodes.MOST_FORMER_MANAGERS, WORKER);
+                .endsWith("former" + Nodes.MAX_FORMER_MANAGERS, WORKER);
     }
 }

@@ -66,7 +66,7 @@ class StackRecordsTest {
 
     @Test
     void filesThatAreTooLargeAreNotKept() {
-        apply("ann", deploy().addFiles(FILE.toBuilder().setText("#".repeat(StackTexts.MOST_BYTES + 1))));
+        apply("ann", deploy().addFiles(FILE.toBuilder().setText("#".repeat(StackTexts.MAX_BYTES + 1))));
         assertThat(record().getFiles(0).getText()).isEmpty();
         assertThat(record().getFiles(0).getLeftOut()).contains("256 KB");
     }

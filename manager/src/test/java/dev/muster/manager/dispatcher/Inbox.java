@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the messages of a stream. */
 final class Inbox<Q, T> implements ClientResponseObserver<Q, T> {
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     final BlockingQueue<T> messages = new LinkedBlockingQueue<>();
     volatile @Nullable Throwable failure;
@@ -60,7 +60,7 @@ final class Inbox<Q, T> implements ClientResponseObserver<Q, T> {
     }
 
     T next() throws InterruptedException {
-        var message = messages.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        var message = messages.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         if (message == null) {
             throw new AssertionError("nothing came; the stream: " + failure);
         }
@@ -73,7 +73,7 @@ final class Inbox<Q, T> implements ClientResponseObserver<Q, T> {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("time limit: " + what);

@@ -23,7 +23,7 @@ class ResyncTest {
     /**
      * For each node: one entry that it has not been heard from, and one that it is ready, retried if the two conflict.
      */
-    private static final int MOST_ENTRIES_PER_NODE = 3;
+    private static final int MAX_ENTRIES_PER_NODE = 3;
 
     private final Cluster3 cluster = new Cluster3();
 
@@ -59,7 +59,7 @@ class ResyncTest {
 
         var written =
                 cluster.log.entries().subList(before, cluster.log.entries().size());
-        assertThat(written).hasSizeLessThanOrEqualTo(MOST_ENTRIES_PER_NODE * NODES);
+        assertThat(written).hasSizeLessThanOrEqualTo(MAX_ENTRIES_PER_NODE * NODES);
         var states = written.stream()
                 .flatMap(entry -> entry.getChangeSets(0).getChangesList().stream())
                 .map(change -> change.getObject().getNode().getStatus().getState())

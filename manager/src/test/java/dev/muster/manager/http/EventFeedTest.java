@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class EventFeedTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private volatile Instant now = START;
     private final LocalLog log = new LocalLog(new ClusterStates());
@@ -57,7 +57,7 @@ class EventFeedTest {
     private static List<String> take(Listener listener, int count) throws InterruptedException {
         List<String> taken = new ArrayList<>();
         while (taken.size() < count) {
-            var events = listener.await(PATIENCE);
+            var events = listener.await(TIMEOUT);
             assertThat(events).as("after " + taken).isNotEmpty();
             events.forEach(event -> taken.add(event.action() + " " + event.id()));
         }

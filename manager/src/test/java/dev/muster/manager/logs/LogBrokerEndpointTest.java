@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 
 /** The service over real gRPC on loopback, for an agent on node1 whose session is "good". */
 class LogBrokerEndpointTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final LogSelector NODE1 =
             LogSelector.newBuilder().addNodeIds("node1").build();
@@ -143,7 +143,7 @@ class LogBrokerEndpointTest {
         gate.countDown();
         await("readiness", call::isReady);
         call.onNext(request("last", "node1").toBuilder().setDone(true).build());
-        assertThat(reader.join(PATIENCE)).isTrue();
+        assertThat(reader.join(TIMEOUT)).isTrue();
         assertThat(lines).hasSize(sent + 1).last().isEqualTo("last");
         await("the end of the call", () -> published.completed);
     }
@@ -158,7 +158,7 @@ class LogBrokerEndpointTest {
         await("a refusal", () -> published.failure != null);
         assertThat(Status.fromThrowable(published.failure).getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         reader.interrupt();
-        assertThat(reader.join(PATIENCE)).isTrue();
+        assertThat(reader.join(TIMEOUT)).isTrue();
         assertThat(lines).isEmpty();
     }
 
@@ -229,7 +229,7 @@ class LogBrokerEndpointTest {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("time limit: " + what);

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogBrokerFixture {
     static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final LocalLog log = new LocalLog(new ClusterStates(initial()));
     final AtomicLong nanos = new AtomicLong();
@@ -61,7 +61,7 @@ final class LogBrokerFixture {
         term.close();
         for (var reader : readers) {
             reader.thread.interrupt();
-            assertThat(reader.thread.join(PATIENCE)).isTrue();
+            assertThat(reader.thread.join(TIMEOUT)).isTrue();
         }
     }
 
@@ -111,7 +111,7 @@ final class LogBrokerFixture {
         }
 
         void awaitEnd() throws InterruptedException {
-            assertThat(thread.join(PATIENCE)).as("the reader ends").isTrue();
+            assertThat(thread.join(TIMEOUT)).as("the reader ends").isTrue();
         }
     }
 
@@ -240,7 +240,7 @@ final class LogBrokerFixture {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("time limit: " + what);

@@ -157,7 +157,7 @@ class ClusterFiguresTest {
     void theOldestServicesHaveSeriesOfTheirOwnAndTheRestHasOne() {
         var state = new ClusterStateBuilder();
         int extra = 3;
-        for (int i = 0; i < OwnLabels.MOST + extra; i++) {
+        for (int i = 0; i < OwnLabels.MAX + extra; i++) {
             var service = service("s" + i, "", 1).toBuilder();
             service.getMetaBuilder().setCreatedAt(Timestamp.newBuilder().setSeconds(i));
             state.put(service.build());
@@ -166,7 +166,7 @@ class ClusterFiguresTest {
         var figures = figures(state.build());
 
         assertThat(Scraped.lines(figures, "muster_service_replicas_desired"))
-                .hasSize(OwnLabels.MOST + 1)
+                .hasSize(OwnLabels.MAX + 1)
                 .contains("muster_service_replicas_desired{mode=\"replicated\",service=\"other\",stack=\"other\"} 3.0")
                 .contains("muster_service_replicas_desired{mode=\"replicated\",service=\"_s0\",stack=\"\"} 1.0");
         assertThat(Scraped.lines(figures, "muster_metrics_dropped"))

@@ -132,7 +132,7 @@ class ProposalsEndpointTest {
 
     @Test
     void withdrawalsAreBoundedInATerm() {
-        for (int i = 0; i < Attempts.MOST_WITHDRAWN; i++) {
+        for (int i = 0; i < Attempts.MAX_WITHDRAWN; i++) {
             assertThat(withdraw(7, "w" + i)).isEmpty();
         }
         assertThat(withdraw(7, "one more")).contains(Status.Code.UNAVAILABLE);

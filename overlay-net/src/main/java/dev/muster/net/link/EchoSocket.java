@@ -27,7 +27,7 @@ public final class EchoSocket implements AutoCloseable {
     /** The packets of 10,000 hosts fit. The kernel takes only what it needs. */
     private static final int BUFFER_BYTES = 8 << 20;
 
-    private static final int MOST_ANSWERS = 50_000;
+    private static final int MAX_ANSWERS = 50_000;
 
     /** Type, code, checksum, the identifier "MU", and the sequence number. */
     private static final byte[] REQUEST = {8, 0, (byte) 0xaa, (byte) 0xaa, 0x4d, 0x55, 0, 0};
@@ -84,7 +84,7 @@ public final class EchoSocket implements AutoCloseable {
         var heard = new HashSet<Ipv4>();
         try (var arena = Arena.ofConfined()) {
             var packet = arena.allocate(64);
-            for (int i = 0; i < MOST_ANSWERS && Libc.poll(fd, packet) > 0; i++) {
+            for (int i = 0; i < MAX_ANSWERS && Libc.poll(fd, packet) > 0; i++) {
                 heard.add(Ipv4.of(packet.asSlice(SOURCE_OFFSET, 4).toArray(JAVA_BYTE)));
             }
         }

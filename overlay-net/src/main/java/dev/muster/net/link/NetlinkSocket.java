@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A socket to the kernel's rtnetlink (or, for connections, its netfilter subsystem). It stays in the network namespace
  * of the thread that opened it. One caller at a time (synchronized). The kernel answers within the call. The timeout of
- * {@value #PATIENCE_SECONDS} seconds only guards against our own bugs.
+ * {@value #TIMEOUT_SECONDS} seconds only guards against our own bugs.
  */
 public final class NetlinkSocket implements AutoCloseable {
     private static final int AF_NETLINK = 16;
@@ -44,7 +44,7 @@ public final class NetlinkSocket implements AutoCloseable {
     /** The kernel's own largest dump message (NLMSG_GOODSIZE grows to 32 KiB). */
     private static final int BUFFER_BYTES = 32 * 1024;
 
-    private static final int PATIENCE_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
     private static final int DUMP_ATTEMPTS = 5;
 
     private final int fd;
@@ -75,7 +75,7 @@ public final class NetlinkSocket implements AutoCloseable {
             Libc.setSocketOption(fd, SOL_NETLINK, NETLINK_CAP_ACK, one);
             Libc.setSocketOption(fd, SOL_NETLINK, NETLINK_EXT_ACK, one);
             Libc.setSocketOption(fd, SOL_NETLINK, NETLINK_GET_STRICT_CHK, one);
-            Libc.setSocketOption(fd, SOL_SOCKET, SO_RCVTIMEO, arena.allocateFrom(JAVA_LONG, PATIENCE_SECONDS, 0));
+            Libc.setSocketOption(fd, SOL_SOCKET, SO_RCVTIMEO, arena.allocateFrom(JAVA_LONG, TIMEOUT_SECONDS, 0));
         } catch (KernelException e) {
             Libc.close(fd);
             throw e;

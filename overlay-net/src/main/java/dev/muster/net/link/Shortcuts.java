@@ -17,7 +17,7 @@ public final class Shortcuts implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Shortcuts.class.getName());
 
     /** Takes 4 MB in the kernel. More flows displace the idle ones, which then cross the bridge again. */
-    private static final int MOST_FLOWS = 32_768;
+    private static final int MAX_FLOWS = 32_768;
 
     /** Kernels before 6.7 leave packets that skip a veth pair out of the container's statistics. */
     private static final Pattern COUNTS_SKIPPED_PACKETS = Pattern.compile("(6\\.([7-9]|\\d\\d)|[7-9]\\.|\\d\\d).*");
@@ -86,7 +86,7 @@ public final class Shortcuts implements AutoCloseable {
                                 Bpf.FORGETFUL_HASH,
                                 ShortcutPrograms.FLOW_BYTES,
                                 ShortcutPrograms.WAY_BYTES,
-                                MOST_FLOWS),
+                                MAX_FLOWS),
                         notes);
             } catch (KernelException e) {
                 Libc.close(notes);

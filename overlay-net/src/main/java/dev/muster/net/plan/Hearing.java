@@ -16,7 +16,7 @@ public final class Hearing {
     /** Answers in a row after which a silent host is back. The number doubles each time that the host falls silent again. */
     private static final int FIRST_PROBATION = 5;
 
-    private static final int LONGEST_PROBATION = 300;
+    private static final int MAX_PROBATION = 300;
 
     /** With fewer silent hosts than this, their share of all hosts is not meaningful. */
     private static final int MANY = 3;
@@ -32,9 +32,9 @@ public final class Hearing {
 
         private void heard() {
             misses = 0;
-            answers = Math.min(answers + 1, LONGEST_PROBATION * 2);
+            answers = Math.min(answers + 1, MAX_PROBATION * 2);
             silent &= answers < probation;
-            if (answers == LONGEST_PROBATION * 2) {
+            if (answers == MAX_PROBATION * 2) {
                 probation = 0;
             }
         }
@@ -43,7 +43,7 @@ public final class Hearing {
             answers = 0;
             if (!silent && ++misses >= MISSES) {
                 silent = true;
-                probation = Math.clamp(probation * 2L, FIRST_PROBATION, LONGEST_PROBATION);
+                probation = Math.clamp(probation * 2L, FIRST_PROBATION, MAX_PROBATION);
             }
         }
     }

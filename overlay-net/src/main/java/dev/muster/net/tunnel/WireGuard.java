@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The boundary to the programs {@code wg} and {@code wireguard-go}. Stateless. Failures are {@link UncheckedIOException}s. */
 final class WireGuard {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     /** The exit code of setsid for a program that is not there. */
     private static final int NOT_FOUND = 127;
@@ -66,9 +66,9 @@ final class WireGuard {
         } catch (IOException _) {
             // The program has ended early, and its exit code tells why.
         }
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException("no answer within " + PATIENCE_SECONDS + " s");
+            throw new IOException("no answer within " + TIMEOUT_SECONDS + " s");
         }
         try (var out = process.getInputStream()) {
             if (process.exitValue() == NOT_FOUND) {

@@ -20,10 +20,10 @@ public final class NetworkSpecCheck {
     /** Below this IPv4 does not work (RFC 791). */
     private static final int SMALLEST_MTU = 68;
 
-    private static final int LARGEST_MTU = 65_535;
-    private static final int MOST_SUBNETS = 32;
-    private static final int LONGEST_PREFIX = 29;
-    private static final int SHORTEST_PREFIX = 8;
+    private static final int MAX_MTU = 65_535;
+    private static final int MAX_SUBNETS = 32;
+    private static final int MAX_PREFIX = 29;
+    private static final int MIN_PREFIX = 8;
 
     private NetworkSpecCheck() {}
 
@@ -75,9 +75,9 @@ public final class NetworkSpecCheck {
 
     private static void mtu(String text) {
         boolean number = text.matches("[0-9]{1,5}");
-        if (!number || Integer.parseInt(text) < SMALLEST_MTU || Integer.parseInt(text) > LARGEST_MTU) {
+        if (!number || Integer.parseInt(text) < SMALLEST_MTU || Integer.parseInt(text) > MAX_MTU) {
             throw SpecFailure.invalid("network driver option " + MTU + ": \"" + text + "\" is not a number from "
-                    + SMALLEST_MTU + " to " + LARGEST_MTU);
+                    + SMALLEST_MTU + " to " + MAX_MTU);
         }
     }
 
@@ -89,8 +89,8 @@ public final class NetworkSpecCheck {
         if (!driver.getOptionsMap().isEmpty()) {
             throw SpecFailure.notYet("options of the address management driver");
         }
-        if (ipam.getConfigsCount() > MOST_SUBNETS) {
-            throw SpecFailure.invalid("ipam configuration: a network has at most " + MOST_SUBNETS + " subnets");
+        if (ipam.getConfigsCount() > MAX_SUBNETS) {
+            throw SpecFailure.invalid("ipam configuration: a network has at most " + MAX_SUBNETS + " subnets");
         }
         var earlier = new ArrayList<Subnet>();
         for (var config : ipam.getConfigsList()) {
@@ -123,9 +123,9 @@ public final class NetworkSpecCheck {
             throw SpecFailure.invalid(
                     "ipam configuration: invalid subnet " + config.getSubnet() + ": it should be " + subnet);
         }
-        if (subnet.prefixBits() > LONGEST_PREFIX || subnet.prefixBits() < SHORTEST_PREFIX) {
+        if (subnet.prefixBits() > MAX_PREFIX || subnet.prefixBits() < MIN_PREFIX) {
             throw SpecFailure.invalid("ipam configuration: invalid subnet " + subnet + ": its length must be from /"
-                    + SHORTEST_PREFIX + " to /" + LONGEST_PREFIX);
+                    + MIN_PREFIX + " to /" + MAX_PREFIX);
         }
         if (!config.getRange().isEmpty()) {
             var range = Subnet.parse(config.getRange())

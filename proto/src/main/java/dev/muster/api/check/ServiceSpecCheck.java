@@ -39,7 +39,7 @@ public final class ServiceSpecCheck {
      * The longest duration that Docker's clients can express in nanoseconds. Times that overflow the calendar would
      * stop the managers' loops.
      */
-    private static final long LONGEST_SECONDS = Long.MAX_VALUE / 1_000_000_000;
+    private static final long MAX_SECONDS = Long.MAX_VALUE / 1_000_000_000;
 
     private ServiceSpecCheck() {}
 
@@ -209,7 +209,7 @@ public final class ServiceSpecCheck {
     }
 
     private static void notEndless(Duration duration, String what) {
-        if (duration.getSeconds() > LONGEST_SECONDS) {
+        if (duration.getSeconds() > MAX_SECONDS) {
             throw SpecFailure.invalid("TaskSpec: " + what + " cannot be longer than 292 years");
         }
     }

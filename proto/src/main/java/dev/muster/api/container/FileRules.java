@@ -53,7 +53,7 @@ public final class FileRules {
 
     private static int id(String text, String kind, String what) {
         boolean number = text.length() <= 10 && text.chars().allMatch(digit -> digit >= '0' && digit <= '9');
-        if (!number || (!text.isEmpty() && Long.parseLong(text) > ProcessRules.LARGEST_ID)) {
+        if (!number || (!text.isEmpty() && Long.parseLong(text) > ProcessRules.MAX_ID)) {
             throw new IllegalArgumentException(kind + " \"" + text + "\" of " + what + " must be a number");
         }
         return text.isEmpty() ? 0 : Integer.parseInt(text);

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Rules for the user, the directory and the environment of the process of a container, and for its labels. */
 public final class ProcessRules {
     /** The largest id of a user or group. */
-    public static final long LARGEST_ID = Integer.MAX_VALUE;
+    public static final long MAX_ID = Integer.MAX_VALUE;
 
     private static final int HOSTNAME_LIMIT = 64;
     private static final int OOM_SCORES = 1000;
@@ -60,13 +60,13 @@ public final class ProcessRules {
 
     private static Optional<String> problemOfId(String what, String text) {
         boolean number = !text.isEmpty() && text.chars().allMatch(digit -> digit >= '0' && digit <= '9');
-        boolean tooLarge = number && (text.length() > 10 || Long.parseLong(text) > LARGEST_ID);
+        boolean tooLarge = number && (text.length() > 10 || Long.parseLong(text) > MAX_ID);
         boolean noName = text.chars().anyMatch(each -> each == ':' || Character.isISOControl(each));
         return tooLarge || noName ? no(what, text) : Optional.empty();
     }
 
     private static Optional<String> no(String what, String text) {
-        return Optional.of("invalid " + what + " \"" + text + "\": use a name, or a number from 0 to " + LARGEST_ID);
+        return Optional.of("invalid " + what + " \"" + text + "\": use a name, or a number from 0 to " + MAX_ID);
     }
 
     private static Optional<String> problemOfLabels(Map<String, String> labels) {

@@ -38,16 +38,16 @@ public final class GoFunctions {
                                     GoValues.text(values.getFirst()), values.subList(1, values.size())))));
 
     /** The limit for lengths of texts and widths of columns. */
-    private static final int MOST = 10_000;
+    private static final int MAX = 10_000;
 
     private GoFunctions() {}
 
     /** A number of characters or items, or a position among them. */
     public static int whole(@Nullable Object value) {
-        if (value instanceof Long number && number >= 0 && number <= MOST) {
+        if (value instanceof Long number && number >= 0 && number <= MAX) {
             return number.intValue();
         }
-        throw new TemplateFailure(GoValues.text(value) + " is not a number from 0 to " + MOST);
+        throw new TemplateFailure(GoValues.text(value) + " is not a number from 0 to " + MAX);
     }
 
     private static String joined(List<@Nullable Object> values, String separator) {

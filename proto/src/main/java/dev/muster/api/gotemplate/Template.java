@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class Template {
 
     /** The maximum length of output that is shown to users, in characters. */
-    private static final int MOST_SHOWN = 1 << 24;
+    private static final int MAX_SHOWN = 1 << 24;
 
     private final List<Node> nodes;
 
@@ -32,7 +32,7 @@ public final class Template {
      * @param value null, boolean, number, text, list, map, or {@link Fields}
      */
     public String render(@Nullable Object value) {
-        return render(value, MOST_SHOWN);
+        return render(value, MAX_SHOWN);
     }
 
     /**

@@ -13,10 +13,10 @@ import java.util.Optional;
  * pattern without capital letters ignores case, as in {@code journalctl --grep}. Immutable.
  */
 public final class LogPattern {
-    private static final int MOST_CHARACTERS = 1000;
+    private static final int MAX_CHARACTERS = 1000;
 
     /** The limit for repetition counts. The library expands each repetition in memory to its maximum count. */
-    private static final long MOST_REPETITIONS = 100_000;
+    private static final long MAX_REPETITIONS = 100_000;
 
     private static final java.util.regex.Pattern REPETITION =
             java.util.regex.Pattern.compile("\\{(?:[0-9]{1,9},)?([0-9]{1,9}),?\\}");
@@ -60,16 +60,16 @@ public final class LogPattern {
 
     /** Why an expression is invalid, and where; empty if it is valid. */
     public static Optional<String> problem(String expression) {
-        if (expression.length() > MOST_CHARACTERS) {
-            return Optional.of("the pattern has more than " + MOST_CHARACTERS + " characters");
+        if (expression.length() > MAX_CHARACTERS) {
+            return Optional.of("the pattern has more than " + MAX_CHARACTERS + " characters");
         }
         long repetitions = 1;
         var each = REPETITION.matcher(expression);
-        while (each.find() && repetitions <= MOST_REPETITIONS) {
+        while (each.find() && repetitions <= MAX_REPETITIONS) {
             repetitions *= Math.max(1, Long.parseLong(each.group(1)));
         }
-        if (repetitions > MOST_REPETITIONS) {
-            return Optional.of("the pattern repeats too much: its counts multiply to more than " + MOST_REPETITIONS);
+        if (repetitions > MAX_REPETITIONS) {
+            return Optional.of("the pattern repeats too much: its counts multiply to more than " + MAX_REPETITIONS);
         }
         return error(expression)
                 .map(error -> error + " at character " + (longestBegin(expression) + 1) + " of the pattern");

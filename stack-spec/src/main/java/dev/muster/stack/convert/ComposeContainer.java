@@ -23,7 +23,7 @@ final class ComposeContainer {
     private static final Pattern DEVICE = Pattern.compile("(/[^:]*)(?::(/[^:]*))?(?::([rwm]{1,3}))?");
     private static final Pattern SECURITY = Pattern.compile("([a-z-]+)(?:[=:](.*))?");
     private static final String SHARED_MEMORY = "/dev/shm";
-    private static final int MOST_PROFILE_BYTES = 1 << 20;
+    private static final int MAX_PROFILE_BYTES = 1 << 20;
 
     private final Surroundings surroundings;
 
@@ -97,7 +97,7 @@ final class ComposeContainer {
         String file = surroundings.absolute(path);
         try {
             privileges.setSeccompProfile(
-                    ByteString.copyFrom(surroundings.files().read(file, MOST_PROFILE_BYTES)));
+                    ByteString.copyFrom(surroundings.files().read(file, MAX_PROFILE_BYTES)));
         } catch (IOException failure) {
             surroundings.problems().add(written.at(), "service " + service + ": " + Surroundings.reason(file, failure));
         }

@@ -22,7 +22,7 @@ import java.util.Optional;
 final class ObjectConverter {
 
     /** More than any secret or config may hold; the cluster has the exact limits. */
-    private static final int MOST_BYTES = 1_024_000;
+    private static final int MAX_BYTES = 1_024_000;
 
     private static final String OVERLAY = "overlay";
 
@@ -138,12 +138,12 @@ final class ObjectConverter {
         String what = kind + " " + name + ": open " + path + ": ";
         Value.Scalar file = entry.scalar("file").orElseThrow();
         try {
-            byte[] content = surroundings.files().read(path, MOST_BYTES);
-            if (content.length <= MOST_BYTES) {
+            byte[] content = surroundings.files().read(path, MAX_BYTES);
+            if (content.length <= MAX_BYTES) {
                 warnUtf16(path, file, content);
                 return ByteString.copyFrom(content);
             }
-            problems.add(file.at(), kind + " " + name + ": " + path + " is larger than " + MOST_BYTES + " bytes");
+            problems.add(file.at(), kind + " " + name + ": " + path + " is larger than " + MAX_BYTES + " bytes");
         } catch (NoSuchFileException _) {
             problems.add(
                     file.at(), what + "no such file or directory", "paths start at the first stack file's directory");

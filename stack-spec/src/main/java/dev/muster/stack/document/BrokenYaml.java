@@ -151,7 +151,7 @@ final class BrokenYaml {
         ScalarEvent last = null;
         try {
             var options = new LoaderOptions();
-            options.setCodePointLimit(YamlReader.MOST_CHARACTERS);
+            options.setCodePointLimit(YamlReader.MAX_CHARACTERS);
             var parser = new ParserImpl(new StreamReader(text), options);
             while (!parser.checkEvent(Event.ID.StreamEnd)) {
                 if (parser.getEvent() instanceof ScalarEvent scalar && !scalar.isPlain() && !isBlock(scalar)) {

@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects problems, in the order found. Confined to one reading; keeps at most {@value #MOST}. */
+/** Collects problems, in the order found. Confined to one reading; keeps at most {@value #MAX}. */
 public final class Problems {
 
     /** More than this helps nobody, and a hostile file could produce millions. */
-    private static final int MOST = 50;
+    private static final int MAX = 50;
 
     /** Remarks are limited too: this is enough for a file with many thousand variables. */
-    private static final int MOST_REMARKS = 10_000;
+    private static final int MAX_REMARKS = 10_000;
 
     private final List<Problem> found = new ArrayList<>();
     private final Map<Position, String> remarks = new HashMap<>();
@@ -22,7 +22,7 @@ public final class Problems {
     }
 
     public void add(Position at, String message, String hint) {
-        if (found.size() < MOST) {
+        if (found.size() < MAX) {
             found.add(new Problem(at, message, explained(at, hint)));
         }
     }
@@ -37,7 +37,7 @@ public final class Problems {
      * itself. If a problem is found there later, its hint ends with this text.
      */
     public void remark(Position at, String text) {
-        if (remarks.size() < MOST_REMARKS) {
+        if (remarks.size() < MAX_REMARKS) {
             remarks.merge(at, text, (earlier, later) -> earlier.contains(later) ? earlier : earlier + ", " + later);
         }
     }

@@ -33,13 +33,13 @@ import org.yaml.snakeyaml.resolver.Resolver;
 public final class YamlReader {
 
     /** Stack files have a few kilobytes; a generated one may have a few hundred. */
-    static final int MOST_CHARACTERS = 4 << 20;
+    static final int MAX_CHARACTERS = 4 << 20;
 
     /** The deepest path of a stack file has about ten steps. */
-    static final int MOST_DEPTH = 64;
+    static final int MAX_DEPTH = 64;
 
     /** Values after expansion of aliases: a bomb of nine times nine aliases would reach billions. */
-    static final int MOST_VALUES = 200_000;
+    static final int MAX_VALUES = 200_000;
 
     private static final Tag IMPLICIT = new Tag("!implicit");
 
@@ -72,8 +72,8 @@ public final class YamlReader {
     }
 
     private Optional<Value> read(String text) {
-        if (text.length() > MOST_CHARACTERS) {
-            problems.add(Position.start(file), "the file is larger than " + MOST_CHARACTERS + " characters");
+        if (text.length() > MAX_CHARACTERS) {
+            problems.add(Position.start(file), "the file is larger than " + MAX_CHARACTERS + " characters");
             return Optional.empty();
         }
         OptionalInt control = Lookalikes.control(text);
@@ -103,8 +103,8 @@ public final class YamlReader {
 
     private static Node compose(String text) {
         LoaderOptions options = new LoaderOptions();
-        options.setNestingDepthLimit(MOST_DEPTH);
-        options.setCodePointLimit(MOST_CHARACTERS);
+        options.setNestingDepthLimit(MAX_DEPTH);
+        options.setCodePointLimit(MAX_CHARACTERS);
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         var parser = new ParserImpl(new StreamReader(text), options);
         var composer = new Composer(parser, new ImplicitScalars(), options);
@@ -113,14 +113,14 @@ public final class YamlReader {
 
     private Value convert(Node node, String path) {
         Position at = position(node.getStartMark());
-        if (++values > MOST_VALUES) {
-            throw new TooMuch(at, "document contains excessive aliasing: more than " + MOST_VALUES + " values");
+        if (++values > MAX_VALUES) {
+            throw new TooMuch(at, "document contains excessive aliasing: more than " + MAX_VALUES + " values");
         }
         if (!open.add(node)) {
             throw new TooMuch(at, "an anchor's value contains itself");
         }
-        if (open.size() > MOST_DEPTH) {
-            throw new TooMuch(at, "nested deeper than " + MOST_DEPTH + " levels");
+        if (open.size() > MAX_DEPTH) {
+            throw new TooMuch(at, "nested deeper than " + MAX_DEPTH + " levels");
         }
         if (!(node instanceof ScalarNode) && isOwn(node.getTag())) {
             passOver(node.getTag(), at);

@@ -16,7 +16,7 @@ public final class YamlWriter {
     private static final String INDICATORS = "-?:,[]{}#&*!|>'\"%@`";
 
     /** YAML parsers accept a key of more than 1024 characters only after a question mark. */
-    private static final int LONGEST_SIMPLE_KEY = 1000;
+    private static final int MAX_SIMPLE_KEY = 1000;
 
     private final StringBuilder text = new StringBuilder();
 
@@ -36,7 +36,7 @@ public final class YamlWriter {
             }
             first = false;
             String key = scalar(field.getKey());
-            if (key.length() > LONGEST_SIMPLE_KEY) {
+            if (key.length() > MAX_SIMPLE_KEY) {
                 text.append("? ").append(key).append('\n');
                 indent(depth);
                 text.append(':');

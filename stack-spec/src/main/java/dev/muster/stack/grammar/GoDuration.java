@@ -12,7 +12,7 @@ public final class GoDuration {
     private static final long SECOND = 1_000_000_000L;
 
     /** Far longer than any real duration. Parsing time grows with the square of the number of digits. */
-    private static final int MOST_CHARACTERS = 1000;
+    private static final int MAX_CHARACTERS = 1000;
 
     private GoDuration() {}
 
@@ -25,7 +25,7 @@ public final class GoDuration {
         if (rest.equals("0")) {
             return Duration.ZERO;
         }
-        if (rest.isEmpty() || rest.length() > MOST_CHARACTERS) {
+        if (rest.isEmpty() || rest.length() > MAX_CHARACTERS) {
             throw invalid(text);
         }
         BigDecimal nanos = BigDecimal.ZERO;

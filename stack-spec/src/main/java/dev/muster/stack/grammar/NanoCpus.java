@@ -8,7 +8,7 @@ public final class NanoCpus {
 
     private static final Pattern DECIMAL = Pattern.compile("[-+]?([0-9]{1,12}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})");
     private static final BigDecimal NANOS = BigDecimal.valueOf(1_000_000_000L);
-    private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final BigDecimal MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private NanoCpus() {}
 
@@ -20,7 +20,7 @@ public final class NanoCpus {
         if (nanos.stripTrailingZeros().scale() > 0) {
             throw new SyntaxFailure("value is too precise");
         }
-        if (nanos.abs().compareTo(MOST) > 0) {
+        if (nanos.abs().compareTo(MAX) > 0) {
             throw new SyntaxFailure("failed to parse " + text + " as a number of CPUs: too large");
         }
         return nanos.longValueExact();

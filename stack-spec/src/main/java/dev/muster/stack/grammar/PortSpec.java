@@ -17,7 +17,7 @@ import java.util.List;
 public record PortSpec(String hostIp, List<PortConfig> ports) {
 
     /** A larger range is a mistake: only 65535 ports exist, and each port needs rules on every node. */
-    private static final int MOST = 65_536;
+    private static final int MAX = 65_536;
 
     public PortSpec {
         ports = List.copyOf(ports);
@@ -58,7 +58,7 @@ public record PortSpec(String hostIp, List<PortConfig> ports) {
 
     private static List<PortConfig> expand(String hostIp, Range targets, Range publishes, PortProtocol protocol) {
         List<PortConfig> ports = new ArrayList<>();
-        int size = Math.min(MOST, Math.max(targets.size(), publishes.size()));
+        int size = Math.min(MAX, Math.max(targets.size(), publishes.size()));
         for (int i = 0; i < size; i++) {
             ports.add(PortConfig.newBuilder()
                     .setHostIp(PortAddresses.normal(hostIp))

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public final class DotEnv {
 
     /** Parsing stops after this many mistakes: the file is probably not an env file. */
-    private static final int MOST_MISTAKES = 20;
+    private static final int MAX_MISTAKES = 20;
 
     private static final Pattern NAME = Pattern.compile(
             "(?:export[ \\t]+)?([\\p{L}_][\\p{L}\\p{N}_.-]*+)[ \\t]*+(?:([=:])[ \\t]*+|(?=[\\r\\n#]|$))");
@@ -67,7 +67,7 @@ public final class DotEnv {
 
     private void read() {
         Matcher name = NAME.matcher(text);
-        while (mistakes < MOST_MISTAKES && skipBlanks()) {
+        while (mistakes < MAX_MISTAKES && skipBlanks()) {
             countLines();
             if (!name.region(at, text.length()).lookingAt()) {
                 mistake("this line sets no variable", "expected NAME=VALUE");

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class Template {
 
     /** The limit for nested variables: deeper than any author writes. */
-    private static final int MOST_DEPTH = 20;
+    private static final int MAX_DEPTH = 20;
 
     private static final Pattern NAME = Pattern.compile("[_a-zA-Z][_a-zA-Z0-9]*");
 
@@ -73,8 +73,8 @@ public final class Template {
         if (!isOne(template)) {
             return template;
         }
-        if (++depth > MOST_DEPTH) {
-            throw new Wrong(new Outcome.Malformed("more than " + MOST_DEPTH + " levels of nested variables"));
+        if (++depth > MAX_DEPTH) {
+            throw new Wrong(new Outcome.Malformed("more than " + MAX_DEPTH + " levels of nested variables"));
         }
         StringBuilder text = new StringBuilder();
         int[] closing = dialect == Dialect.COMPOSE ? closing(template) : new int[template.length()];

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 final class EnvironmentLoader {
 
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private final Surroundings surroundings;
 
@@ -85,11 +85,11 @@ final class EnvironmentLoader {
     /** Empty if the file cannot be read, which is a problem unless it is optional and does not exist. */
     private Optional<byte[]> bytes(String path, Position at, boolean required) {
         try {
-            byte[] bytes = surroundings.files().read(path, MOST_BYTES);
-            if (bytes.length <= MOST_BYTES) {
+            byte[] bytes = surroundings.files().read(path, MAX_BYTES);
+            if (bytes.length <= MAX_BYTES) {
                 return Optional.of(bytes);
             }
-            surroundings.problems().add(at, "env file " + path + " is larger than " + MOST_BYTES + " bytes");
+            surroundings.problems().add(at, "env file " + path + " is larger than " + MAX_BYTES + " bytes");
         } catch (IOException failure) {
             if (required || !(failure instanceof NoSuchFileException)) {
                 surroundings.problems().add(at, Surroundings.reason(path, failure));

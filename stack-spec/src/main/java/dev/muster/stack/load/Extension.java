@@ -16,7 +16,7 @@ import java.util.Optional;
 final class Extension {
 
     /** The limit for a chain of extensions: longer than any author writes. */
-    private static final int MOST_STEPS = 50;
+    private static final int MAX_STEPS = 50;
 
     private final boolean interpolate;
 
@@ -49,7 +49,7 @@ final class Extension {
         }
         Value written = extended.get();
         Value.Mapping own = service.without("extends");
-        if (steps.contains(written.at()) || steps.size() > MOST_STEPS) {
+        if (steps.contains(written.at()) || steps.size() > MAX_STEPS) {
             file.surroundings().problems().add(written.at(), "service " + name + " extends itself");
             return own;
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class Inclusion {
 
     /** The limit for included files in one deployment, however they are nested. */
-    private static final int MOST_FILES = 200;
+    private static final int MAX_FILES = 200;
 
     private static final List<String> SECTIONS = List.of("services", "networks", "volumes", "secrets", "configs");
 
@@ -55,10 +55,10 @@ final class Inclusion {
         List<StackLoader.Source> sources = new ArrayList<>();
         for (String path : paths) {
             String absolute = surroundings.absolute(path);
-            if (open.contains(absolute) || ++files[0] > MOST_FILES) {
+            if (open.contains(absolute) || ++files[0] > MAX_FILES) {
                 String message = open.contains(absolute)
                         ? absolute + " includes itself"
-                        : "more than " + MOST_FILES + " files are included";
+                        : "more than " + MAX_FILES + " files are included";
                 surroundings.problems().add(item.at(), message);
                 return Optional.empty();
             }

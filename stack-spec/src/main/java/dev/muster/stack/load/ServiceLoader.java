@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class ServiceLoader {
 
     /** The number of all ports of the three protocols. */
-    private static final int MOST_PORTS = 3 * 65_535;
+    private static final int MAX_PORTS = 3 * 65_535;
 
     private static final List<String> LISTS = List.of("dns", "dns_search", "expose", "group_add", "tmpfs");
     private static final List<String> UPDATE_DURATIONS = List.of("delay", "monitor");
@@ -235,8 +235,8 @@ final class ServiceLoader {
         List<Value> ports = new ArrayList<>();
         for (Value item : ((Value.Sequence) value).items()) {
             ports(item).forEach(ports::add);
-            if (ports.size() > MOST_PORTS) {
-                surroundings.problems().add(item.at(), "the service has more than " + MOST_PORTS + " ports");
+            if (ports.size() > MAX_PORTS) {
+                surroundings.problems().add(item.at(), "the service has more than " + MAX_PORTS + " ports");
                 break;
             }
         }

@@ -24,7 +24,7 @@ public record Surroundings(
         List<String> warnings) {
 
     /** The same size limit that the command has for stack files. */
-    private static final int MOST_BYTES = 5 << 20;
+    private static final int MAX_BYTES = 5 << 20;
 
     void warn(Problems noticed) {
         // Several services may read the same file.
@@ -43,9 +43,9 @@ public record Surroundings(
     Optional<StackLoader.Source> source(String path, Position at) {
         String absolute = absolute(path);
         try {
-            byte[] bytes = files.read(absolute, MOST_BYTES);
-            if (bytes.length > MOST_BYTES) {
-                problems.add(at, absolute + " is larger than " + MOST_BYTES + " bytes");
+            byte[] bytes = files.read(absolute, MAX_BYTES);
+            if (bytes.length > MAX_BYTES) {
+                problems.add(at, absolute + " is larger than " + MAX_BYTES + " bytes");
                 return Optional.empty();
             }
             return SourceText.decode(absolute, bytes, problems).map(text -> new StackLoader.Source(absolute, text));

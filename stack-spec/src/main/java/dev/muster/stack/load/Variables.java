@@ -21,7 +21,7 @@ import java.util.TreeSet;
  */
 public final class Variables {
 
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private final Map<String, String> callers;
     private final Map<String, String> all;
@@ -52,9 +52,9 @@ public final class Variables {
         Map<String, String> others = new LinkedHashMap<>();
         for (String path : paths) {
             try {
-                byte[] bytes = files.read(path, MOST_BYTES);
-                if (bytes.length > MOST_BYTES) {
-                    throw new IOException("larger than " + MOST_BYTES + " bytes");
+                byte[] bytes = files.read(path, MAX_BYTES);
+                if (bytes.length > MAX_BYTES) {
+                    throw new IOException("larger than " + MAX_BYTES + " bytes");
                 }
                 Map<String, String> known = new LinkedHashMap<>(others);
                 known.putAll(all);
@@ -77,7 +77,7 @@ public final class Variables {
         var encoding = new Problems();
         String path = Path.of(directory, ".env").toString();
         try {
-            SourceText.decode(path, surroundings.files().read(path, MOST_BYTES), encoding);
+            SourceText.decode(path, surroundings.files().read(path, MAX_BYTES), encoding);
         } catch (IOException _) {
             return this;
         }

@@ -197,7 +197,7 @@ class YamlReaderTest {
 
     @Test
     void stopsLargeFiles() {
-        assertThat(problemsOf("a: " + "x".repeat(YamlReader.MOST_CHARACTERS)))
+        assertThat(problemsOf("a: " + "x".repeat(YamlReader.MAX_CHARACTERS)))
                 .isEqualTo("f.yml: the file is larger than 4194304 characters");
     }
 

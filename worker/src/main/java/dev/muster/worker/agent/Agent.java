@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; one connection at a time.
  */
 public final class Agent implements AutoCloseable {
-    private static final Duration ENDING_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration ENDING_TIMEOUT = Duration.ofSeconds(5);
 
     private final NodeServices node;
     private final Supplier<NodeDescription> description;
@@ -177,7 +177,7 @@ public final class Agent implements AutoCloseable {
         if (ended != null) {
             ended.thread().interrupt();
             try {
-                if (ended.thread().join(ENDING_PATIENCE) && restarts) {
+                if (ended.thread().join(ENDING_TIMEOUT) && restarts) {
                     ended.managers().announceRestart();
                 }
             } catch (InterruptedException e) {

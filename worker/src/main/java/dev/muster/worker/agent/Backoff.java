@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 /** Pauses between attempts to reach a manager: 100 ms, doubling to 8 s, each shortened at random. Not thread-safe. */
 final class Backoff {
     static final Duration FIRST = Duration.ofMillis(100);
-    static final Duration LONGEST = Duration.ofSeconds(8);
+    static final Duration MAX_DURATION = Duration.ofSeconds(8);
 
     /**
      * The pause after an established session is lost. Its manager has stopped or no longer leads, and an election takes
@@ -21,7 +21,7 @@ final class Backoff {
      * All nodes learn of a new leader at the same time, and the leader stores each registration before it answers. When
      * attempts are spread over this time, hundreds of nodes do not queue up and a few nodes hardly wait.
      */
-    static final Duration LONGEST_BEFORE_FOLLOWING = Duration.ofMillis(200);
+    static final Duration MAX_BEFORE_FOLLOWING = Duration.ofMillis(200);
 
     private final RandomGenerator random;
     private Duration next = FIRST;
@@ -36,7 +36,7 @@ final class Backoff {
 
     /** A random time from half to all of the current pause, so that nodes do not all reconnect at the same time. */
     Duration pause() {
-        return pause(LONGEST);
+        return pause(MAX_DURATION);
     }
 
     /** The next pause, limited to {@code longest}. Later pauses grow from the limited value. */
@@ -53,11 +53,11 @@ final class Backoff {
 
     /** The pause before trying the leader that a manager has named. */
     Duration beforeFollowing() {
-        return Duration.ofNanos(random.nextLong(LONGEST_BEFORE_FOLLOWING.toNanos()));
+        return Duration.ofNanos(random.nextLong(MAX_BEFORE_FOLLOWING.toNanos()));
     }
 
     /** Uses the longest pause from now on, until reset. */
     void slowDown() {
-        next = LONGEST;
+        next = MAX_DURATION;
     }
 }

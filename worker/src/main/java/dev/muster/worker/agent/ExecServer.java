@@ -38,7 +38,7 @@ final class ExecServer {
     private static final Logger LOG = System.getLogger(ExecServer.class.getName());
 
     /** The limit for concurrent commands. Each costs three threads. */
-    static final int MOST = 64;
+    static final int MAX = 64;
 
     /** The exit code that shells use for a command that cannot be run. */
     private static final int CANNOT_RUN = 126;
@@ -51,7 +51,7 @@ final class ExecServer {
     private final VolumeAnswers volumes;
     private final PassedRequests requests;
     private final LongSupplier nanoClock;
-    private final Semaphore places = new Semaphore(MOST);
+    private final Semaphore places = new Semaphore(MAX);
     private final Map<String, Conversation<ExecOutput, ExecInput>> running = new ConcurrentHashMap<>();
 
     /**
@@ -138,7 +138,7 @@ final class ExecServer {
     private ExecEnd run(ExecOrder order, Conversation<ExecOutput, ExecInput> manager)
             throws IOException, InterruptedException {
         if (!places.tryAcquire()) {
-            return failure(1, "this node runs " + MOST + " commands in containers already: end one of them");
+            return failure(1, "this node runs " + MAX + " commands in containers already: end one of them");
         }
         try {
             var id = TaskNames.containerId(order.getTask());

@@ -183,7 +183,7 @@ final class ManagerConnection implements AgentSession.Owner {
     /** Whether the session lasted long enough. Sessions that keep failing quickly must be retried with backoff. */
     private boolean lasted() {
         return parts.memory().connected()
-                && parts.nanoClock().getAsLong() - registeredNanos > Backoff.LONGEST.toNanos();
+                && parts.nanoClock().getAsLong() - registeredNanos > Backoff.MAX_DURATION.toNanos();
     }
 
     private void complain(LinkFailure failure) {

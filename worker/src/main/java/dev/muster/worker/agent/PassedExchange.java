@@ -26,7 +26,7 @@ final class PassedExchange implements Exchange {
     private static final String API_VERSION = "api-version";
 
     /** Larger responses are streamed, because messages between nodes have a size limit. */
-    private static final int LARGEST_WHOLE_BYTES = 1 << 20;
+    private static final int MAX_WHOLE_BYTES = 1 << 20;
 
     private static final int PIECE_BYTES = 32 * 1024;
 
@@ -122,7 +122,7 @@ final class PassedExchange implements Exchange {
 
     @Override
     public void respond(int status, String contentType, byte[] content) throws IOException {
-        if (content.length <= LARGEST_WHOLE_BYTES) {
+        if (content.length <= MAX_WHOLE_BYTES) {
             begin(status, contentType, ResponseHead.Form.WHOLE, ByteString.copyFrom(content));
             return;
         }

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 /** Translates a manager's log options into a query for the log of one task. Pure. */
 final class TaskLogQuery {
     /** The limit for context lines. More would amount to the whole log. */
-    private static final int MOST_AROUND = 100;
+    private static final int MAX_AROUND = 100;
 
     private TaskLogQuery() {}
 
@@ -26,7 +26,7 @@ final class TaskLogQuery {
                 options.hasUntil() ? Optional.of(Timestamps.instant(options.getUntil())) : Optional.empty());
         if (!options.getPattern().isEmpty()) {
             query = query.searching(
-                    LogPattern.of(options.getPattern()), Math.clamp(options.getAround(), 0, MOST_AROUND));
+                    LogPattern.of(options.getPattern()), Math.clamp(options.getAround(), 0, MAX_AROUND));
         }
         if (options.hasBefore()) {
             query = query.before(mark(options.getBefore(), taskId));

@@ -21,7 +21,7 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
     /** In the format of timeout(1). */
     private static final String LIMIT = "10s";
 
-    private static final int LARGEST_BYTES = 16 << 20;
+    private static final int MAX_BYTES = 16 << 20;
     private static final String NUMBER = "PID";
 
     /**
@@ -44,7 +44,7 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
             process.getOutputStream().close();
             String said;
             try (InputStream output = process.getInputStream()) {
-                said = new String(output.readNBytes(LARGEST_BYTES), StandardCharsets.UTF_8);
+                said = new String(output.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
             }
             if (process.waitFor() != 0) {
                 throw new ContainerFailure(

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Decides whether and when the restart policy starts a stand-alone container, with Docker's delays. Pure. */
 final class Restarts {
     private static final Duration FIRST_DELAY = Duration.ofMillis(100);
-    private static final Duration LONGEST_DELAY = Duration.ofMinutes(1);
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     /** A run of this length resets the delay. */
     private static final Duration SOUND = Duration.ofSeconds(10);
@@ -36,6 +36,6 @@ final class Restarts {
             return FIRST_DELAY;
         }
         var doubled = last.multipliedBy(2);
-        return doubled.compareTo(LONGEST_DELAY) < 0 ? doubled : LONGEST_DELAY;
+        return doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 final class StandaloneRules {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,127}");
     private static final Set<String> POLICIES = Set.of("", "no", "always", "unless-stopped", "on-failure");
-    private static final long LEAST_MEMORY_BYTES = 6 << 20;
+    private static final long MIN_MEMORY_BYTES = 6 << 20;
     private static final int LAST_PORT = 65_535;
 
     private StandaloneRules() {}
@@ -83,7 +83,7 @@ final class StandaloneRules {
                                 limits.getBlkioWeight())
                         .allMatch(limit -> limit >= 0),
                 "limits cannot be negative");
-        require(memory == 0 || memory >= LEAST_MEMORY_BYTES, "Minimum memory limit allowed is 6MB");
+        require(memory == 0 || memory >= MIN_MEMORY_BYTES, "Minimum memory limit allowed is 6MB");
         require(
                 memory == 0 || memory >= limits.getMemoryReservation(),
                 "the memory limit cannot be less than the reservation");

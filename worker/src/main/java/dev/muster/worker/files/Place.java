@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param name {@code .} for the directory itself
  */
 public record Place(HeldPath directory, String name) implements AutoCloseable {
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_LINKS = 40;
 
     /**
      * Looks up a path. A path that ends with a slash or a dot means the directory that it leads to.
@@ -62,7 +62,7 @@ public record Place(HeldPath directory, String name) implements AutoCloseable {
     public static String target(Path root, String path) throws IOException {
         var now = FileNames.path("/" + path).normalize();
         var target = "";
-        for (int i = 0; i < MOST_LINKS; i++) {
+        for (int i = 0; i < MAX_LINKS; i++) {
             try (var place = find(root, FileNames.text(now)).orElse(null)) {
                 if (place == null || !Files.isSymbolicLink(place.path())) {
                     return target;

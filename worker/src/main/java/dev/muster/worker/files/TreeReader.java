@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class TreeReader {
     /** The limit for tracked files with hard links. Further ones are written once for each name. */
-    private static final int MOST_NAMED = 100_000;
+    private static final int MAX_NAMED = 100_000;
 
     private final TarWriter out;
     private final Set<Path> mounted;
@@ -110,7 +110,7 @@ public final class TreeReader {
                 var whole = status.entry(entry, FileType.FILE, "");
                 out.add(empty ? whole.sized(0) : whole, content);
             }
-            if (status.names() > 1 && named.size() < MOST_NAMED) {
+            if (status.names() > 1 && named.size() < MAX_NAMED) {
                 named.put(status.id(), entry);
             }
         }

@@ -23,7 +23,7 @@ record Asked(Exchange exchange) {
     static final String API_VERSION = "api-version";
 
     static final ObjectMapper JSON = new ObjectMapper();
-    private static final int LARGEST_BODY_BYTES = 1 << 20;
+    private static final int MAX_BODY_BYTES = 1 << 20;
     private static final Set<String> NO = Set.of("", "0", "no", "false", "none");
 
     /** The id or name in the path. */
@@ -102,7 +102,7 @@ record Asked(Exchange exchange) {
 
     /** An empty object if the request has no body. */
     JsonNode body() throws IOException {
-        var bytes = exchange.bodyBytes(LARGEST_BODY_BYTES);
+        var bytes = exchange.bodyBytes(MAX_BODY_BYTES);
         if (bytes.length == 0) {
             return JSON.createObjectNode();
         }

@@ -26,7 +26,7 @@ final class ArchiveLayout {
     private static final String INDEX = "index.json";
     private static final String LIST = "manifest.json";
     private static final String CONFIGURATION = "application/vnd.oci.image.config.v1+json";
-    private static final int MOST_IMAGES = 1_000;
+    private static final int MAX_IMAGES = 1_000;
 
     private ArchiveLayout() {}
 
@@ -48,7 +48,7 @@ final class ArchiveLayout {
     }
 
     private static JsonNode read(TarFile archive, String file) throws IOException {
-        return ImageDocuments.parse(archive.bytes(file, ArchivedImage.MOST_DOCUMENT_BYTES));
+        return ImageDocuments.parse(archive.bytes(file, ArchivedImage.MAX_DOCUMENT_BYTES));
     }
 
     private static List<ArchivedImage> ofLayout(TarFile archive) throws IOException {
@@ -66,7 +66,7 @@ final class ArchiveLayout {
         List<ArchivedImage> images = new ArrayList<>();
         for (var each : found.entrySet()) {
             Descriptor top = each.getKey();
-            byte[] bytes = archive.bytes(ArchivedImage.path(top.digest()), ArchivedImage.MOST_DOCUMENT_BYTES);
+            byte[] bytes = archive.bytes(ArchivedImage.path(top.digest()), ArchivedImage.MAX_DOCUMENT_BYTES);
             Document document = new Document(top.mediaType(), top.digest(), bytes);
             images.add(new ArchivedImage(List.copyOf(each.getValue()), document, Map.of(), Map.of()));
         }
@@ -74,8 +74,8 @@ final class ArchiveLayout {
     }
 
     private static void checkNumber(int images) {
-        if (images > MOST_IMAGES) {
-            throw new ImageFailure(Kind.CORRUPT, "the archive has more than " + MOST_IMAGES + " images");
+        if (images > MAX_IMAGES) {
+            throw new ImageFailure(Kind.CORRUPT, "the archive has more than " + MAX_IMAGES + " images");
         }
     }
 
@@ -102,7 +102,7 @@ final class ArchiveLayout {
     }
 
     private static ArchivedImage ofEntry(TarFile archive, JsonNode entry) throws IOException {
-        byte[] configuration = archive.bytes(entry.path("Config").asText(), ArchivedImage.MOST_DOCUMENT_BYTES);
+        byte[] configuration = archive.bytes(entry.path("Config").asText(), ArchivedImage.MAX_DOCUMENT_BYTES);
         Map<String, byte[]> made = new HashMap<>();
         Map<String, String> files = new HashMap<>();
         ObjectNode manifest = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
@@ -134,7 +134,7 @@ final class ArchiveLayout {
 
     private static String mediaType(TarFile archive, String layer) throws IOException {
         try (InputStream in = archive.open(layer)) {
-            Compression compression = Compression.of(in.readNBytes(Compression.LONGEST_MAGIC));
+            Compression compression = Compression.of(in.readNBytes(Compression.MAX_MAGIC));
             return switch (compression) {
                 case NONE -> MediaTypes.OCI_LAYER;
                 case GZIP, ZSTD -> MediaTypes.OCI_LAYER + "+" + compression.program();

@@ -24,7 +24,7 @@ import java.util.Optional;
 record ArchivedImage(List<String> names, Document top, Map<String, byte[]> made, Map<String, String> files) {
 
     /** The size limit for documents. It is the size that registries must accept. */
-    static final int MOST_DOCUMENT_BYTES = 4 << 20;
+    static final int MAX_DOCUMENT_BYTES = 4 << 20;
 
     /** The path of a blob in an OCI layout. */
     static String path(String digest) {
@@ -72,7 +72,7 @@ record ArchivedImage(List<String> names, Document top, Map<String, byte[]> made,
             return Optional.empty();
         }
         try {
-            byte[] bytes = archive.bytes(file(digest), MOST_DOCUMENT_BYTES);
+            byte[] bytes = archive.bytes(file(digest), MAX_DOCUMENT_BYTES);
             if (!Digests.of(bytes, digest.substring(0, digest.indexOf(':'))).equals(digest)) {
                 throw new ImageFailure(Kind.CORRUPT, file(digest) + " in the archive does not match its digest");
             }

@@ -10,7 +10,7 @@ enum Compression {
     XZ("xz", "\u00fd7zXZ\0"),
     BZIP2("bzip2", "BZh");
 
-    static final int LONGEST_MAGIC = 6;
+    static final int MAX_MAGIC = 6;
 
     private final String program;
 

@@ -24,7 +24,7 @@ final class Upload implements AutoCloseable {
     /** The free space is checked each time this many bytes were written. */
     private static final long CHECK_BYTES = 16L << 20;
 
-    private static final int MOST_ENTRIES = 100_000;
+    private static final int MAX_ENTRIES = 100_000;
 
     private final Path file;
 
@@ -84,14 +84,14 @@ final class Upload implements AutoCloseable {
     }
 
     private static InputStream uncompressed(InputStream sent) throws IOException {
-        PushbackInputStream in = new PushbackInputStream(sent, Compression.LONGEST_MAGIC) {
+        PushbackInputStream in = new PushbackInputStream(sent, Compression.MAX_MAGIC) {
             // The gzip reader calls this to see whether another member follows. Only reading can tell.
             @Override
             public int available() {
                 return 1;
             }
         };
-        byte[] start = in.readNBytes(Compression.LONGEST_MAGIC);
+        byte[] start = in.readNBytes(Compression.MAX_MAGIC);
         in.unread(start);
         return switch (Compression.of(start)) {
             case NONE -> in;
@@ -118,7 +118,7 @@ final class Upload implements AutoCloseable {
     /** The archive's entries; close them before closing this upload. */
     TarFile entries() throws IOException {
         try {
-            return TarFile.open(file, MOST_ENTRIES);
+            return TarFile.open(file, MAX_ENTRIES);
         } catch (TarFailure e) {
             throw new ImageFailure(Kind.CORRUPT, String.valueOf(e.getMessage()), e);
         }

@@ -25,7 +25,7 @@ final class Forwarder implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Forwarder.class.getName());
     private static final long DOUBT_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     /** Each report becomes a change of the cluster's state. */
     private static final long BETWEEN_COUNTS_NANOS = Duration.ofSeconds(30).toNanos();
@@ -98,7 +98,7 @@ final class Forwarder implements AutoCloseable {
             if (closed.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new InterruptedException();
             }
-            pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+            pause = Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
         }
     }
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 final class JsonLogReading {
 
     /** Only a bug can cause a missed wakeup; lines are then delayed by this long. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final SpooledLog log;
     private final LogQuery query;
@@ -42,7 +42,7 @@ final class JsonLogReading {
                 if (extent.complete() || isLate) {
                     return;
                 }
-                log.awaitOther(extent, PATIENCE.toNanos());
+                log.awaitOther(extent, TIMEOUT.toNanos());
                 now = log.extent();
             }
             extent = now;

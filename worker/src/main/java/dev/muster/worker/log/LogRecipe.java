@@ -14,7 +14,7 @@ import java.util.Properties;
 record LogRecipe(Driver driver, LogSettings.Rotation rotation, LogOrigin origin) {
 
     /** A file must hold at least the longest line. */
-    private static final long LEAST_SIZE_BYTES = 256 << 10;
+    private static final long MIN_SIZE_BYTES = 256 << 10;
 
     private static final String SIZE = "max-size-bytes";
     private static final String FILES = "max-files";
@@ -33,7 +33,7 @@ record LogRecipe(Driver driver, LogSettings.Rotation rotation, LogOrigin origin)
     }
 
     long maxSizeBytes() {
-        return Math.max(LEAST_SIZE_BYTES, rotation.maxSizeBytes());
+        return Math.max(MIN_SIZE_BYTES, rotation.maxSizeBytes());
     }
 
     /** Whether lines are stored. If not, the output goes only to attached clients. */

@@ -29,7 +29,7 @@ public final class ContainerFigures {
     private static final List<String> COUNTED = List.of("bytes", "packets", "errors", "packets_dropped");
 
     /** The maximum number of processes examined in one container. Further ones have the same states. */
-    private static final int MOST_PROCESSES = 500;
+    private static final int MAX_PROCESSES = 500;
 
     private static final int START_TIME = 19;
     private static final double MILLIS = 1000;
@@ -179,7 +179,7 @@ public final class ContainerFigures {
         for (var state : List.of("iowaiting", "running", "sleeping", "stopped", "uninterruptible")) {
             states.put(state, 0);
         }
-        cgroup.processes().stream().limit(MOST_PROCESSES).forEach(id -> {
+        cgroup.processes().stream().limit(MAX_PROCESSES).forEach(id -> {
             switch (status(proc.resolve(id))[0]) {
                 case "R" -> states.merge("running", 1, Integer::sum);
                 case "D" -> states.merge("uninterruptible", 1, Integer::sum);

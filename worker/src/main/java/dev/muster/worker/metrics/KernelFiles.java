@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 final class KernelFiles {
     /** A long holds any number with this many digits. */
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
     private KernelFiles() {}
 
@@ -55,7 +55,7 @@ final class KernelFiles {
 
     static long number(String text) {
         int first = text.startsWith("-") ? 1 : 0;
-        if (text.length() == first || text.length() - first > MOST_DIGITS) {
+        if (text.length() == first || text.length() - first > MAX_DIGITS) {
             return 0;
         }
         for (int at = first; at < text.length(); at++) {

@@ -17,7 +17,7 @@ final class TarHeads {
     private static final int BLOCK = 512;
 
     /** Names are at most 4 KiB long on Linux; extended headers hold a few more fields. */
-    private static final int MOST_EXTENSION = 1 << 20;
+    private static final int MAX_EXTENSION = 1 << 20;
 
     private static final int NAME = 0;
     private static final int NAME_LENGTH = 100;
@@ -171,7 +171,7 @@ final class TarHeads {
     }
 
     private byte[] extension(long offset, long size) throws IOException {
-        if (size > MOST_EXTENSION) {
+        if (size > MAX_EXTENSION) {
             throw new TarFailure("the archive has a name of " + size + " bytes");
         }
         ByteBuffer buffer = ByteBuffer.allocate((int) size);

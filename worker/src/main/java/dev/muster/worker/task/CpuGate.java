@@ -21,7 +21,7 @@ public final class CpuGate {
     private static final Duration CALM = Duration.ofMillis(500);
 
     /** The longest delay for cleanup on a node that starts containers all the time. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Turnstile turnstile;
     private final LongSupplier nanoClock;
@@ -68,7 +68,7 @@ public final class CpuGate {
         try {
             long now = nanoClock.getAsLong();
             long quiet = starting > 0 ? 0 : now - Math.max(quietSinceNanos, sinceNanos);
-            long left = Math.min(CALM.toNanos() - quiet, PATIENCE.toNanos() - (now - sinceNanos));
+            long left = Math.min(CALM.toNanos() - quiet, TIMEOUT.toNanos() - (now - sinceNanos));
             return Duration.ofNanos(Math.max(0, left));
         } finally {
             lock.unlock();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Waits on a thread of its own until a container has ended. Started at most once; closing ends the waiting. */
 final class ExitWatch implements AutoCloseable {
     /** The wait is repeated after this time, in case an answer got lost. */
-    private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
@@ -41,7 +41,7 @@ final class ExitWatch implements AutoCloseable {
     private void run() {
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                var exit = runtime.await(containerId, LONGEST_WAIT);
+                var exit = runtime.await(containerId, MAX_WAIT);
                 if (exit.isPresent()) {
                     ended.accept(exit);
                     return;

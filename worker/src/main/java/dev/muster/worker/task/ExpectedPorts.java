@@ -22,7 +22,7 @@ record ExpectedPorts(SortedSet<PublishedPort> ports, boolean published) {
     private static final Pattern EXPOSED = Pattern.compile("([1-9][0-9]{0,4})(/tcp|/udp)?");
 
     /** More ports than this count as a range, of which programs open only some, on demand. */
-    private static final int MOST_REQUIRED = 16;
+    private static final int MAX_REQUIRED = 16;
 
     /** @param exposed as images write them: "80/tcp" */
     static ExpectedPorts of(List<PortConfig> published, Collection<String> exposed) {
@@ -54,7 +54,7 @@ record ExpectedPorts(SortedSet<PublishedPort> ports, boolean published) {
                         .filter(numbers -> !numbers.contains(port.port()))
                         .isPresent())
                 .toList();
-        boolean needsAll = published && ports.size() <= MOST_REQUIRED;
+        boolean needsAll = published && ports.size() <= MAX_REQUIRED;
         return needsAll || closed.size() == ports.size() ? closed.stream().findFirst() : Optional.empty();
     }
 }

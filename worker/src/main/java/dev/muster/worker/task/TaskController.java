@@ -32,7 +32,7 @@ final class TaskController {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     /** After this time, a temporary failure counts as permanent, because another node may do better. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final NodeServices node;
     private final TaskListener listener;
@@ -358,7 +358,7 @@ final class TaskController {
         if (failingSinceNanos.isEmpty()) {
             failingSinceNanos = Optional.of(now);
         }
-        var patience = PATIENCE.minusNanos(now - failingSinceNanos.get());
+        var patience = TIMEOUT.minusNanos(now - failingSinceNanos.get());
         boolean patient = patience.isPositive();
         boolean decisive = step instanceof TaskStep.Prepare || step instanceof TaskStep.Start;
         var message = String.valueOf(failure.getMessage());

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 /** Turns a spec's mounts into what the runtime mounts. */
 final class TaskMounts {
     /** The timeout for a volume on a file server. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final LocalVolumes volumes;
     private final ImageService images;
@@ -136,11 +136,11 @@ final class TaskMounts {
         try {
             return Unhurried.call(
                             "subpath-" + volume.name(),
-                            PATIENCE,
+                            TIMEOUT,
                             () -> held(taskId, volume, subpath),
                             late -> late.ifPresent(memory::letGo))
                     .orElseThrow(() -> TaskFailure.temporary(
-                            what + " cannot be read within " + PATIENCE.toSeconds() + " s: does its server answer?"))
+                            what + " cannot be read within " + TIMEOUT.toSeconds() + " s: does its server answer?"))
                     .orElseThrow(() -> TaskFailure.fatal("there is no " + what));
         } catch (MountFailure e) {
             throw TaskFailure.fatal("cannot use " + what + ": " + e.getMessage());

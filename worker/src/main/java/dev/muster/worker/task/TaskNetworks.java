@@ -34,7 +34,7 @@ public final class TaskNetworks {
     private static final Logger LOG = System.getLogger(TaskNetworks.class.getName());
 
     /** As long as swarm waits for a node's attachments. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -201,13 +201,13 @@ public final class TaskNetworks {
 
     /** Requests a stand-alone container's attachment from managers, and waits until its address is in force here. */
     public NetworkAttachment join(ContainerAttachment wish) throws InterruptedException {
-        var answer = wishes.ask(wish, PATIENCE.dividedBy(2));
+        var answer = wishes.ask(wish, TIMEOUT.dividedBy(2));
         var endpoint = await(tables -> tables.endpoints().stream()
                         .filter(one -> one.getTaskId().equals(answer.getEndpointId())
                                 && one.getNetworkId().equals(answer.getNetworkId()))
                         .findFirst())
                 .orElseThrow(() -> TaskFailure.temporary(
-                        "no address in network " + wish.getPlace().getNetworkId() + " within " + PATIENCE.toSeconds()
+                        "no address in network " + wish.getPlace().getNetworkId() + " within " + TIMEOUT.toSeconds()
                                 + " s: all of them may be in use"));
         return wish.getPlace().toBuilder()
                 .setNetworkId(endpoint.getNetworkId())
@@ -224,7 +224,7 @@ public final class TaskNetworks {
     private <T> Optional<T> await(Function<OverlayTables, Optional<T>> find) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            long left = PATIENCE.toNanos();
+            long left = TIMEOUT.toNanos();
             while (left > 0 && programmed.flatMap(find).isEmpty()) {
                 left = changed.awaitNanos(left);
             }
@@ -235,7 +235,7 @@ public final class TaskNetworks {
     }
 
     Sandbox attach(SandboxSpec spec, CpuGate gate) throws InterruptedException {
-        long left = PATIENCE.toNanos();
+        long left = TIMEOUT.toNanos();
         lock.lockInterruptibly();
         try {
             while (network == null || !inForce.containsAll(ids(spec))) {
@@ -243,7 +243,7 @@ public final class TaskNetworks {
                     throw TaskFailure.fatal(
                             "node is missing network attachments, ip addresses may be exhausted: networks "
                                     + String.join(", ", ids(spec)) + " did not become ready on this node within "
-                                    + PATIENCE.toSeconds() + " s");
+                                    + TIMEOUT.toSeconds() + " s");
                 }
                 left = changed.awaitNanos(left);
             }

@@ -35,7 +35,7 @@ public final class TaskRoster implements AutoCloseable {
     private static final Logger LOG = System.getLogger(TaskRoster.class.getName());
 
     /** The timeout for steps that are not interrupted, such as creating a container. */
-    private static final Duration CLOSING_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CLOSING_TIMEOUT = Duration.ofSeconds(10);
 
     private final NodeServices node;
     private final TaskListener listener;
@@ -368,7 +368,7 @@ public final class TaskRoster implements AutoCloseable {
         var slow = new ArrayList<String>();
         try {
             for (var controller : all) {
-                if (!controller.join(CLOSING_PATIENCE)) {
+                if (!controller.join(CLOSING_TIMEOUT)) {
                     slow.add(controller.assigned().id());
                 }
             }

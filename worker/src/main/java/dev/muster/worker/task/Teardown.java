@@ -14,7 +14,7 @@ final class Teardown {
     static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
 
     /** A killed container ends immediately, unless its processes hang in the kernel. */
-    private static final Duration KILL_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private final NodeServices node;
     private final String taskId;
@@ -60,9 +60,9 @@ final class Teardown {
 
     private Optional<ContainerExit> kill() throws InterruptedException {
         node.runtime().kill(containerId, Signals.SIGKILL, true);
-        var exit = node.runtime().await(containerId, KILL_PATIENCE);
+        var exit = node.runtime().await(containerId, KILL_TIMEOUT);
         if (exit.isEmpty()) {
-            throw TaskFailure.temporary("SIGKILL does not end it within " + KILL_PATIENCE.toSeconds()
+            throw TaskFailure.temporary("SIGKILL does not end it within " + KILL_TIMEOUT.toSeconds()
                     + " s: a process of container " + TaskNames.shortId(containerId) + " may hang in the kernel");
         }
         return exit;

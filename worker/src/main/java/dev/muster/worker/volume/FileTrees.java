@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Operations on whole directory trees. Links are not followed. */
 public final class FileTrees {
     /** The limit for counted files, so that a user does not wait minutes for a size. */
-    private static final int MOST_FILES = 1_000_000;
+    private static final int MAX_FILES = 1_000_000;
 
     private FileTrees() {}
 
@@ -55,7 +55,7 @@ public final class FileTrees {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                     total[0] += attributes.size();
-                    return ++total[1] > MOST_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+                    return ++total[1] > MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
                 }
 
                 @Override
@@ -66,6 +66,6 @@ public final class FileTrees {
         } catch (IOException e) {
             return -1;
         }
-        return total[1] > MOST_FILES ? -1 : total[0];
+        return total[1] > MAX_FILES ? -1 : total[0];
     }
 }

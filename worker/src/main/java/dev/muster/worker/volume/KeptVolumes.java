@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 final class KeptVolumes {
     /** The limit for all names together: half of the managers' limit for a node's description. */
-    private static final int MOST_BYTES = 32 * 1024;
+    private static final int MAX_BYTES = 32 * 1024;
 
     private final Path root;
     private Map<String, Known> known = Map.of();
@@ -48,7 +48,7 @@ final class KeptVolumes {
         int bytes = 0;
         for (var volume : read.entrySet()) {
             bytes += volume.getKey().length();
-            if (bytes > MOST_BYTES) {
+            if (bytes > MAX_BYTES) {
                 break;
             }
             if (volume.getValue().stays() && hasContent(root.resolve(volume.getKey()))) {

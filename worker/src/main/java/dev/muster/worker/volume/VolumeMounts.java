@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** Mounts the file systems that volumes' options name. Stateless: the kernel knows what is mounted. */
 final class VolumeMounts {
     /** The timeout for a remote server. The mount may still succeed later, and the next attempt then finds it. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * Mounts the volume unless it is already mounted.
@@ -40,12 +40,12 @@ final class VolumeMounts {
                 mountNow(volume, options);
                 return volume;
             };
-            var mounted = Unhurried.call("mount-" + volume.name(), PATIENCE, work, any -> late.run());
+            var mounted = Unhurried.call("mount-" + volume.name(), TIMEOUT, work, any -> late.run());
             if (mounted.isEmpty()) {
                 throw new VolumeFailure(
                         VolumeFailure.Kind.IO,
                         "failed to mount local volume " + volume.name() + ": " + options.device()
-                                + " does not answer within " + PATIENCE.toSeconds() + " s");
+                                + " does not answer within " + TIMEOUT.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -64,10 +64,10 @@ class ReachingManagersTest {
         var comings = IntStream.range(0, 400)
                 .mapToObj(seed -> new Backoff(new Random(seed)).beforeFollowing())
                 .toList();
-        assertThat(comings).allMatch(pause -> pause.compareTo(Backoff.LONGEST_BEFORE_FOLLOWING) < 0);
+        assertThat(comings).allMatch(pause -> pause.compareTo(Backoff.MAX_BEFORE_FOLLOWING) < 0);
         for (int tenth = 0; tenth < 10; tenth++) {
-            var from = Backoff.LONGEST_BEFORE_FOLLOWING.multipliedBy(tenth).dividedBy(10);
-            var to = Backoff.LONGEST_BEFORE_FOLLOWING.multipliedBy(tenth + 1).dividedBy(10);
+            var from = Backoff.MAX_BEFORE_FOLLOWING.multipliedBy(tenth).dividedBy(10);
+            var to = Backoff.MAX_BEFORE_FOLLOWING.multipliedBy(tenth + 1).dividedBy(10);
             assertThat(comings)
                     .filteredOn(pause -> pause.compareTo(from) >= 0 && pause.compareTo(to) < 0)
                     .as("from %s to %s", from, to)

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real containers writing through the real script. */
 class LogSpoolRealTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     static Path temporary;
@@ -92,7 +92,7 @@ class LogSpoolRealTest {
     void takesBothStreamsCompletelyAndInOrder() throws Exception {
         try (LogSpool spool = TestLogs.open(directory, InstantSource.system())) {
             run(spool, "both", false, "for i in $(seq 1 2000); do echo out $i; echo err $i >&2; done; printf end");
-            assertThat(runtime.await("both", PATIENCE)).isPresent();
+            assertThat(runtime.await("both", TIMEOUT)).isPresent();
             runtime.delete("both");
             List<LogLine> lines = followToEnd(spool, "both");
             List<String> out = new ArrayList<>();
@@ -109,7 +109,7 @@ class LogSpoolRealTest {
     void aTerminalHasOneStream() throws Exception {
         try (LogSpool spool = TestLogs.open(directory, InstantSource.system())) {
             run(spool, "tty", true, "echo out; echo err >&2");
-            assertThat(runtime.await("tty", PATIENCE)).isPresent();
+            assertThat(runtime.await("tty", TIMEOUT)).isPresent();
             runtime.delete("tty");
             assertThat(followToEnd(spool, "tty").stream().map(LogLine::text)).containsExactly("out\r\n", "err\r\n");
             spool.remove("tty");
@@ -129,7 +129,7 @@ class LogSpoolRealTest {
             }
         });
         first.close();
-        assertThat(runtime.await("away", PATIENCE))
+        assertThat(runtime.await("away", TIMEOUT))
                 .as("it does not wait for a reader")
                 .isPresent();
         runtime.delete("away");
@@ -164,7 +164,7 @@ class LogSpoolRealTest {
                 List.of(),
                 java.util.Optional.of("binary://" + unfollowed + "/spool.sh")));
         runtime.start("flood");
-        assertThat(runtime.await("flood", PATIENCE)).isPresent();
+        assertThat(runtime.await("flood", TIMEOUT)).isPresent();
         runtime.delete("flood");
         LogSpoolTest.await(() -> Files.exists(unfollowed.resolve("flood/spool/out.end")));
         try (Stream<Path> files = Files.list(unfollowed.resolve("flood/spool"))) {

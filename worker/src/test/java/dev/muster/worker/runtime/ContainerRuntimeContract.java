@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What every {@link ContainerRuntime} does; run against the fake and against containerd. */
 public interface ContainerRuntimeContract {
 
-    Duration PATIENCE = Duration.ofSeconds(20);
+    Duration TIMEOUT = Duration.ofSeconds(20);
     AtomicInteger NUMBERS = new AtomicInteger();
 
     ContainerRuntime runtime();
@@ -77,7 +77,7 @@ public interface ContainerRuntimeContract {
         ContainerPlan plan = plan("sh", "-c", "exit 7");
         runtime().create(plan);
         runtime().start(plan.id());
-        ContainerExit exit = runtime().await(plan.id(), PATIENCE).orElseThrow();
+        ContainerExit exit = runtime().await(plan.id(), TIMEOUT).orElseThrow();
         assertThat(exit.exitCode()).isEqualTo(7);
         assertThat(exit.oomKilled()).isFalse();
         assertThat(runtime().await(plan.id(), Duration.ZERO)).as("asking again").contains(exit);
@@ -90,7 +90,7 @@ public interface ContainerRuntimeContract {
         runtime().create(plan);
         runtime().start(plan.id());
         assertThat(runtime().kill(plan.id(), 9, false)).isTrue();
-        assertThat(runtime().await(plan.id(), PATIENCE).orElseThrow().exitCode())
+        assertThat(runtime().await(plan.id(), TIMEOUT).orElseThrow().exitCode())
                 .isEqualTo(137);
         assertThat(runtime().kill(plan.id(), 9, false)).isFalse();
         assertThat(runtime().kill("nobody", 9, false)).isFalse();
@@ -110,7 +110,7 @@ public interface ContainerRuntimeContract {
         assertThatThrownBy(() -> runtime().await("nobody", Duration.ofMillis(10)))
                 .isInstanceOfSatisfying(
                         RuntimeFailure.class, each -> assertThat(each.kind()).isEqualTo(RuntimeFailure.Kind.NOT_FOUND));
-        assertThatThrownBy(() -> runtime().exec("nobody", ExecPlan.of(List.of("true"), PATIENCE)))
+        assertThatThrownBy(() -> runtime().exec("nobody", ExecPlan.of(List.of("true"), TIMEOUT)))
                 .isInstanceOf(RuntimeFailure.class);
     }
 
@@ -156,14 +156,14 @@ public interface ContainerRuntimeContract {
         ContainerPlan plan = plan();
         runtime().create(plan);
         runtime().start(plan.id());
-        assertThat(runtime().exec(plan.id(), ExecPlan.of(List.of("sh", "-c", "echo hello; exit 3"), PATIENCE)))
+        assertThat(runtime().exec(plan.id(), ExecPlan.of(List.of("sh", "-c", "echo hello; exit 3"), TIMEOUT)))
                 .isEqualTo(new ExecResult.Ended(3, "hello\n"));
         assertThat(runtime().exec(plan.id(), ExecPlan.of(List.of("sleep", "1000"), Duration.ofMillis(500))))
                 .isEqualTo(new ExecResult.TimedOut(""));
-        assertThat(runtime().exec(plan.id(), ExecPlan.of(List.of("no-such-command"), PATIENCE)))
+        assertThat(runtime().exec(plan.id(), ExecPlan.of(List.of("no-such-command"), TIMEOUT)))
                 .isInstanceOf(ExecResult.NotStarted.class);
         ExecPlan bounded =
-                new ExecPlan(List.of("sh", "-c", "echo 0123456789; exit 0"), List.of(), Optional.empty(), PATIENCE, 4);
+                new ExecPlan(List.of("sh", "-c", "echo 0123456789; exit 0"), List.of(), Optional.empty(), TIMEOUT, 4);
         assertThat(runtime().exec(plan.id(), bounded)).isEqualTo(new ExecResult.Ended(0, "0123"));
     }
 
@@ -176,7 +176,7 @@ public interface ContainerRuntimeContract {
                 runtime().begin(plan.id(), ExecCommand.of("sh", "-c", "echo hello; exit 3"), false)) {
             assertThat(speaking.output().readAllBytes()).asString().isEqualTo("hello\n");
             assertThat(speaking.errors().readAllBytes()).isEmpty();
-            assertThat(speaking.await(PATIENCE)).contains(3);
+            assertThat(speaking.await(TIMEOUT)).contains(3);
         }
         try (RunningCommand echo = runtime().begin(plan.id(), ExecCommand.of("cat"), true)) {
             echo.input().write("one\n".getBytes(StandardCharsets.UTF_8));
@@ -185,7 +185,7 @@ public interface ContainerRuntimeContract {
             echo.input().close();
             assertThat(echo.output().readAllBytes()).isEmpty();
             assertThat(echo.errors().readAllBytes()).isEmpty();
-            assertThat(echo.await(PATIENCE)).contains(0);
+            assertThat(echo.await(TIMEOUT)).contains(0);
         }
         assertThatThrownBy(() -> runtime().begin(plan.id(), ExecCommand.of("no-such-command"), false))
                 .isInstanceOfSatisfying(
@@ -215,10 +215,10 @@ public interface ContainerRuntimeContract {
         int pid = runtime().find(running.id()).orElseThrow().pid();
         try (ContainerRuntime later = reopened()) {
             assertThat(later.find(running.id()).orElseThrow().pid()).isEqualTo(pid);
-            assertThat(later.await(ended.id(), PATIENCE).orElseThrow().exitCode())
+            assertThat(later.await(ended.id(), TIMEOUT).orElseThrow().exitCode())
                     .isEqualTo(5);
             assertThat(later.kill(running.id(), 9, false)).isTrue();
-            assertThat(later.await(running.id(), PATIENCE).orElseThrow().exitCode())
+            assertThat(later.await(running.id(), TIMEOUT).orElseThrow().exitCode())
                     .isEqualTo(137);
         }
     }

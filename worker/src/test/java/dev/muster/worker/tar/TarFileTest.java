@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Archives of our own, of GNU tar, and damaged ones. */
 class TarFileTest {
-    private static final int MOST = 1000;
+    private static final int MAX = 1000;
 
     @TempDir
     Path directory;
@@ -59,9 +59,9 @@ class TarFileTest {
         for (long seed = 0; seed < 200; seed++) {
             Map<String, byte[]> files = randomFiles(new Random(seed));
             Path archive = write(files);
-            try (TarFile read = TarFile.open(archive, MOST)) {
+            try (TarFile read = TarFile.open(archive, MAX)) {
                 for (var file : files.entrySet()) {
-                    assertThat(read.bytes(file.getKey(), MOST * 10))
+                    assertThat(read.bytes(file.getKey(), MAX * 10))
                             .as("seed %d, %s", seed, file.getKey())
                             .isEqualTo(file.getValue());
                 }
@@ -98,7 +98,7 @@ class TarFileTest {
         Files.createLink(tree.resolveSibling("hard"), tree.resolve(name));
         tar("--format=" + form, "-cf", "t.tar", "-C", "tree", "./sub", "./hard");
 
-        try (TarFile archive = TarFile.open(directory.resolve("t.tar"), MOST)) {
+        try (TarFile archive = TarFile.open(directory.resolve("t.tar"), MAX)) {
             assertThat(archive.bytes("sub/" + name, 10)).asString().isEqualTo("long");
             assertThat(archive.bytes("sub/beside", 10)).asString().isEqualTo("long");
             assertThat(archive.bytes("./hard", 10)).asString().isEqualTo("long");
@@ -118,7 +118,7 @@ class TarFileTest {
         Files.createSymbolicLink(tree.resolve("two"), Path.of("one"));
         tar("-cf", "t.tar", "-C", "tree", "out", "up", "one", "two");
 
-        try (TarFile archive = TarFile.open(directory.resolve("t.tar"), MOST)) {
+        try (TarFile archive = TarFile.open(directory.resolve("t.tar"), MAX)) {
             for (String name : List.of(
                     "out", "up", "one", "../secret", directory.resolve("secret").toString())) {
                 assertThat(archive.has(name)).as(name).isFalse();
@@ -138,7 +138,7 @@ class TarFileTest {
             }
             int length = random.nextInt(5) == 0 ? random.nextInt(bytes.length) : bytes.length;
             Path damaged = Files.write(directory.resolve("d.tar"), Arrays.copyOf(bytes, length));
-            try (TarFile archive = TarFile.open(damaged, MOST)) {
+            try (TarFile archive = TarFile.open(damaged, MAX)) {
                 assertThat(archive.has("../../etc/passwd")).isFalse();
             } catch (TarFailure e) {
                 refused++;

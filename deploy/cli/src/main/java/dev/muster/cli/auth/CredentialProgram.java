@@ -24,9 +24,9 @@ final class CredentialProgram {
     private static final System.Logger LOG = System.getLogger(CredentialProgram.class.getName());
 
     /** Timeout for a helper: it may prompt the user, but a helper that hangs must not block the command. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final int MOST_BYTES = 64 << 10;
+    private static final int MAX_BYTES = 64 << 10;
     private static final String PREFIX = "docker-credential-";
 
     private final Console console;
@@ -108,7 +108,7 @@ final class CredentialProgram {
         tell(process, input);
         String text;
         try (InputStream output = process.getInputStream()) {
-            text = new String(output.readNBytes(MOST_BYTES), StandardCharsets.UTF_8).strip();
+            text = new String(output.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).strip();
         }
         int status = process.onExit().join().exitValue();
         watch.interrupt();
@@ -126,7 +126,7 @@ final class CredentialProgram {
 
     private static void endAfterPatience(Process process) {
         try {
-            if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException _) {

@@ -15,7 +15,7 @@ import java.util.Map;
 /** {@code muster login} and {@code muster logout}: credentials for registries. */
 public final class LoginCommands {
 
-    private static final int LONGEST_PASSWORD = 64 << 10;
+    private static final int MAX_PASSWORD = 64 << 10;
 
     private LoginCommands() {}
 
@@ -91,7 +91,7 @@ public final class LoginCommands {
 
     private static String standardInput(Invocation invocation) {
         try {
-            byte[] bytes = invocation.console().in().readNBytes(LONGEST_PASSWORD);
+            byte[] bytes = invocation.console().in().readNBytes(MAX_PASSWORD);
             return new String(bytes, StandardCharsets.UTF_8).replaceFirst("\r?\n$", "");
         } catch (IOException failure) {
             throw new CommandFailure("cannot read the password: " + failure.getMessage());

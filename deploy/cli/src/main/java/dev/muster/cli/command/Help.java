@@ -16,12 +16,12 @@ import picocli.CommandLine.Model.CommandSpec;
 final class Help {
 
     /** The minimum width that picocli accepts. */
-    private static final int LEAST_WIDTH = 55;
+    private static final int MIN_WIDTH = 55;
 
     private final int columns;
 
     Help(int columns) {
-        this.columns = Math.max(LEAST_WIDTH, columns);
+        this.columns = Math.max(MIN_WIDTH, columns);
     }
 
     static String usage(String path, Command command) {

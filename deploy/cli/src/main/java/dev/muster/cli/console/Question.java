@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Asks the user a question on the terminal. If standard input is not a terminal, reads the answer from it. */
 public final class Question {
 
-    private static final int MOST = 1000;
+    private static final int MAX = 1000;
     private static final Path TERMINAL = Path.of("/dev/tty");
 
     private Question() {}
@@ -92,7 +92,7 @@ public final class Question {
     private static String line(InputStream in) {
         var answer = new ByteArrayOutputStream();
         try {
-            for (int next = in.read(); next >= 0 && next != '\n' && answer.size() < MOST; next = in.read()) {
+            for (int next = in.read(); next >= 0 && next != '\n' && answer.size() < MAX; next = in.read()) {
                 answer.write(next);
             }
         } catch (IOException _) {

@@ -11,7 +11,7 @@ public final class OutputFrames {
 
     private static final int ERRORS = 2;
     private static final int PADDING_BYTES = 3;
-    private static final int LARGEST_BYTES = 64 << 20;
+    private static final int MAX_BYTES = 64 << 20;
 
     private OutputFrames() {}
 
@@ -21,7 +21,7 @@ public final class OutputFrames {
         for (int stream = frames.read(); stream >= 0; stream = frames.read()) {
             frames.readFully(new byte[PADDING_BYTES]);
             int length = frames.readInt();
-            if (length < 0 || length > LARGEST_BYTES) {
+            if (length < 0 || length > MAX_BYTES) {
                 throw new IOException("the answer is not the output of a container");
             }
             byte[] text = frames.readNBytes(length);

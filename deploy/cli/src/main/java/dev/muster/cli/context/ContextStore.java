@@ -34,7 +34,7 @@ final class ContextStore {
     static final String DEFAULT = "default";
 
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.+-]+";
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
     static final List<String> FILES = List.of(Context.AUTHORITY, Context.CERTIFICATE, Context.KEY);
 
     private final Path directory;
@@ -80,7 +80,7 @@ final class ContextStore {
 
     private Context read(Path meta) throws IOException {
         Path file = meta.resolve("meta.json");
-        if (Files.size(file) > MOST_BYTES) {
+        if (Files.size(file) > MAX_BYTES) {
             throw new IOException("it is too large");
         }
         if (!(Json.parse(Files.readString(file)) instanceof Map<?, ?> parsed)

@@ -24,7 +24,7 @@ final class ContextTransfer {
 
     private static final String META = "meta.json";
     private static final String TLS = "tls/docker/";
-    private static final int MOST_BYTES = 10 << 20;
+    private static final int MAX_BYTES = 10 << 20;
 
     private ContextTransfer() {}
 
@@ -87,9 +87,9 @@ final class ContextTransfer {
     }
 
     private static Map<String, byte[]> read(InputStream in) throws IOException {
-        byte[] archive = new BufferedInputStream(in).readNBytes(MOST_BYTES + 1);
-        if (archive.length > MOST_BYTES) {
-            throw new IOException("it is larger than " + MOST_BYTES + " bytes");
+        byte[] archive = new BufferedInputStream(in).readNBytes(MAX_BYTES + 1);
+        if (archive.length > MAX_BYTES) {
+            throw new IOException("it is larger than " + MAX_BYTES + " bytes");
         }
         boolean zip = archive.length > 1 && archive[0] == 'P' && archive[1] == 'K';
         return zip ? unzip(archive) : Tar.read(archive);
@@ -97,13 +97,13 @@ final class ContextTransfer {
 
     private static Map<String, byte[]> unzip(byte[] archive) throws IOException {
         Map<String, byte[]> files = new LinkedHashMap<>();
-        int left = MOST_BYTES;
+        int left = MAX_BYTES;
         try (var zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 byte[] content = zip.readNBytes(left + 1);
                 left -= content.length;
                 if (left < 0) {
-                    throw new IOException("its content is larger than " + MOST_BYTES + " bytes");
+                    throw new IOException("its content is larger than " + MAX_BYTES + " bytes");
                 }
                 files.put(entry.getName(), content);
             }

@@ -14,7 +14,7 @@ import java.util.List;
 /** {@code muster history}: the steps in which an image was built. */
 final class ImageHistory {
 
-    private static final int LONGEST_COMMAND = 45;
+    private static final int MAX_COMMAND = 45;
     private static final Listing LISTING = Listing.columns(
                     "ID",
                     "IMAGE",
@@ -76,7 +76,7 @@ final class ImageHistory {
                 "CreatedAt",
                 RelativeTime.stamp(created),
                 "CreatedBy",
-                whole || by.length() <= LONGEST_COMMAND ? by : by.substring(0, LONGEST_COMMAND - 1) + "…",
+                whole || by.length() <= MAX_COMMAND ? by : by.substring(0, MAX_COMMAND - 1) + "…",
                 "Size",
                 human ? Bytes.onDisk(step.number("Size")) : String.valueOf(step.number("Size")),
                 "Comment",

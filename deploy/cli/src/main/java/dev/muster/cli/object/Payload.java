@@ -16,7 +16,7 @@ final class Payload {
      * Larger than the limits for a secret (500 KB) and a config (1000 KB), so the cluster reports which limit was
      * exceeded.
      */
-    private static final int MOST_BYTES = 1_100_000;
+    private static final int MAX_BYTES = 1_100_000;
 
     private Payload() {}
 
@@ -27,7 +27,7 @@ final class Payload {
         try (InputStream input = standard
                 ? console.in()
                 : Files.newInputStream(console.directory().resolve(file))) {
-            bytes = input.readNBytes(MOST_BYTES + 1);
+            bytes = input.readNBytes(MAX_BYTES + 1);
         } catch (NoSuchFileException _) {
             throw new CommandFailure("error reading from " + name + ": open " + file + ": no such file or directory");
         } catch (AccessDeniedException _) {
@@ -38,8 +38,8 @@ final class Payload {
         if (bytes.length == 0) {
             throw new CommandFailure("error reading from " + name + ": data is empty");
         }
-        if (bytes.length > MOST_BYTES) {
-            throw new CommandFailure("error reading from " + name + ": data is larger than " + MOST_BYTES + " bytes");
+        if (bytes.length > MAX_BYTES) {
+            throw new CommandFailure("error reading from " + name + ": data is larger than " + MAX_BYTES + " bytes");
         }
         return ByteString.copyFrom(bytes);
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 final class PayloadUsage {
 
     /** Maximum number of names in a table cell. */
-    private static final int MOST = 3;
+    private static final int MAX = 3;
 
     private PayloadUsage() {}
 
@@ -21,8 +21,8 @@ final class PayloadUsage {
     /** As many services as fit into a table cell. */
     static String inShort(PayloadUsers users) {
         List<String> names = names(users);
-        return names.stream().limit(MOST).collect(Collectors.joining(", "))
-                + (names.size() > MOST ? " and " + (names.size() - MOST) + " more" : "");
+        return names.stream().limit(MAX).collect(Collectors.joining(", "))
+                + (names.size() > MAX ? " and " + (names.size() - MAX) + " more" : "");
     }
 
     private static List<String> names(PayloadUsers users) {

@@ -8,7 +8,7 @@ import java.util.List;
  */
 public final class Table {
 
-    private static final int LEAST_WIDTH = 10;
+    private static final int MIN_WIDTH = 10;
     private static final int PADDING = 3;
 
     private final List<List<String>> rows = new ArrayList<>();
@@ -25,7 +25,7 @@ public final class Table {
         int[] widths = new int[columns];
         for (List<String> row : rows) {
             for (int i = 0; i < row.size() - 1; i++) {
-                widths[i] = Math.max(widths[i], Math.max(LEAST_WIDTH, length(row.get(i)) + PADDING));
+                widths[i] = Math.max(widths[i], Math.max(MIN_WIDTH, length(row.get(i)) + PADDING));
             }
         }
         for (List<String> row : rows) {

@@ -25,9 +25,9 @@ import java.util.TreeMap;
 final class Convergence {
 
     /** More bars than this scroll off the screen. */
-    private static final int MOST_BARS = 20;
+    private static final int MAX_BARS = 20;
 
-    private static final int MOST_JOB_BARS = 10;
+    private static final int MAX_JOB_BARS = 10;
     private static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
 
     /** The steps from new to running. Docker's clients show "allocated", which is part of "pending" in Muster. */
@@ -205,7 +205,7 @@ final class Convergence {
         }
         long running = slots.values().stream().filter(Convergence::runs).count();
         lines.add(overall(now.service(), running, wanted));
-        if (wanted <= MOST_BARS) {
+        if (wanted <= MAX_BARS) {
             int number = 0;
             for (var slot : slots.entrySet()) {
                 number++;
@@ -231,7 +231,7 @@ final class Convergence {
         }
         long running = nodes.values().stream().filter(Convergence::runs).count();
         lines.add(overall(now.service(), running, nodes.size()));
-        if (nodes.size() <= MOST_BARS) {
+        if (nodes.size() <= MAX_BARS) {
             nodes.forEach((id, task) ->
                     lines.add(new View.Line(id.substring(0, Math.min(12, id.length())), state(task))));
         }
@@ -314,7 +314,7 @@ final class Convergence {
         lines.add(
                 new View.Line("job progress", complete + " out of " + total + " complete " + jobBar(complete, total)));
         lines.add(new View.Line("active tasks", active + " out of " + Math.max(0, desired) + " tasks"));
-        if (total <= MOST_JOB_BARS) {
+        if (total <= MAX_JOB_BARS) {
             places.forEach((place, task) -> {
                 String title =
                         replicated ? (Long.parseLong(place) + (spec.hasReplicatedJob() ? 1 : 0)) + "/" + total : place;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
 
-    private static final int MOST_NOTES = 3;
+    private static final int MAX_NOTES = 3;
 
     /** Whether an update or a rollback is under way. */
     boolean isUpdating() {
@@ -49,7 +49,7 @@ record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
                 .map(Task::getPlacementNote)
                 .filter(note -> !note.isEmpty())
                 .distinct()
-                .limit(MOST_NOTES)
+                .limit(MAX_NOTES)
                 .toList();
     }
 }

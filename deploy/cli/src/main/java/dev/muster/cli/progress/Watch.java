@@ -14,7 +14,7 @@ final class Watch {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** Longer than managers need to elect a leader, and longer than a daemon needs to restart. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Invocation invocation;
     private final boolean quiet;
@@ -69,7 +69,7 @@ final class Watch {
         long now = invocation.console().nanos().getAsLong();
         long since = silentSinceNanos.orElse(now);
         silentSinceNanos = Optional.of(since);
-        return now - since >= PATIENCE.toNanos();
+        return now - since >= TIMEOUT.toNanos();
     }
 
     private void end(View.End end) {

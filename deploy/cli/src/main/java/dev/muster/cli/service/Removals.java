@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class Removals {
     /** Maximum number of entries that one warning names. */
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     private final Arguments flags;
     private final List<String> warnings = new ArrayList<>();
@@ -94,7 +94,7 @@ final class Removals {
         return "warning: --" + flag + " " + value + " removes nothing: the service has "
                 + (there.isEmpty()
                         ? "none"
-                        : String.join(", ", there.stream().limit(MOST_NAMED).toList())
-                                + (there.size() > MOST_NAMED ? " and " + (there.size() - MOST_NAMED) + " more" : ""));
+                        : String.join(", ", there.stream().limit(MAX_NAMED).toList())
+                                + (there.size() > MAX_NAMED ? " and " + (there.size() - MAX_NAMED) + " more" : ""));
     }
 }

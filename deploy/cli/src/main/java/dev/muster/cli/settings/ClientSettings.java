@@ -17,7 +17,7 @@ import java.util.Map;
 public final class ClientSettings {
 
     private static final String FILE = "config.json";
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     private final Map<?, ?> settings;
 
@@ -29,9 +29,9 @@ public final class ClientSettings {
     public static ClientSettings load(Console console) {
         Path path = directory(console).resolve(FILE);
         try {
-            if (Files.size(path) > MOST_BYTES) {
+            if (Files.size(path) > MAX_BYTES) {
                 throw new CommandFailure(
-                        "Error loading config file: " + path + " is larger than " + MOST_BYTES + " bytes");
+                        "Error loading config file: " + path + " is larger than " + MAX_BYTES + " bytes");
             }
             Object parsed = Json.parse(Files.readString(path));
             return new ClientSettings(parsed instanceof Map<?, ?> map ? map : Map.of());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class StackChanges {
 
     /** Maximum number of names to list; beyond that, a count is more useful. */
-    private static final int MOST_NAMES = 10;
+    private static final int MAX_NAMES = 10;
 
     private StackChanges() {}
 
@@ -84,8 +84,8 @@ final class StackChanges {
         if (tasks.getReplacedCount() == 0) {
             return "";
         }
-        boolean all = tasks.getReplacedTotal() <= MOST_NAMES;
-        return ": " + String.join(", ", tasks.getReplacedList().subList(0, all ? tasks.getReplacedCount() : MOST_NAMES))
+        boolean all = tasks.getReplacedTotal() <= MAX_NAMES;
+        return ": " + String.join(", ", tasks.getReplacedList().subList(0, all ? tasks.getReplacedCount() : MAX_NAMES))
                 + (all ? "" : ", ...");
     }
 

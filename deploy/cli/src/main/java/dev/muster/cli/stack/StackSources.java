@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class StackSources {
 
     private static final String STANDARD_INPUT = "-";
-    private static final int MOST_BYTES = 5 << 20;
+    private static final int MAX_BYTES = 5 << 20;
 
     private static final char NONE = 0;
 
@@ -99,10 +99,10 @@ final class StackSources {
         boolean standard = name.equals(STANDARD_INPUT);
         try {
             byte[] bytes = standard
-                    ? console.in().readNBytes(MOST_BYTES + 1)
-                    : bytes(console.directory().resolve(name).toString(), MOST_BYTES);
-            if (bytes.length > MOST_BYTES) {
-                throw new CommandFailure(name + " is larger than " + MOST_BYTES + " bytes");
+                    ? console.in().readNBytes(MAX_BYTES + 1)
+                    : bytes(console.directory().resolve(name).toString(), MAX_BYTES);
+            if (bytes.length > MAX_BYTES) {
+                throw new CommandFailure(name + " is larger than " + MAX_BYTES + " bytes");
             }
             String shown = standard ? "<stdin>" : name;
             var problems = new Problems();

@@ -16,7 +16,7 @@ import java.nio.file.NoSuchFileException;
 final class JoinTokenOption {
 
     /** A token has about ninety characters. */
-    private static final int MOST_BYTES = 4096;
+    private static final int MAX_BYTES = 4096;
 
     private static final String STDIN = "-";
 
@@ -47,7 +47,7 @@ final class JoinTokenOption {
 
     private static String text(InputStream in, String name) {
         try {
-            String text = new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8).strip();
+            String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).strip();
             if (text.isEmpty()) {
                 throw new CommandFailure("there is no join token in " + name);
             }

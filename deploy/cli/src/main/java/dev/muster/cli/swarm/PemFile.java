@@ -12,14 +12,14 @@ import java.nio.file.Path;
 final class PemFile {
 
     /** A chain and its keys are a few kilobytes. */
-    private static final int MOST_BYTES = 256 * 1024;
+    private static final int MAX_BYTES = 256 * 1024;
 
     private PemFile() {}
 
     static String read(String name) {
         try {
             Path file = Path.of(name);
-            if (Files.size(file) > MOST_BYTES) {
+            if (Files.size(file) > MAX_BYTES) {
                 throw new CommandFailure(name + " is too large for a certificate or a key");
             }
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);

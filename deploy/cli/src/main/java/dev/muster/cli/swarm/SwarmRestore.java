@@ -37,7 +37,7 @@ final class SwarmRestore {
     /** How a backup begins: this line, then the length of its header and the header. */
     private static final byte[] LINE = "muster backup\n".getBytes(StandardCharsets.US_ASCII);
 
-    private static final int MOST_HEADER = 1 << 16;
+    private static final int MAX_HEADER = 1 << 16;
 
     private SwarmRestore() {}
 
@@ -148,7 +148,7 @@ final class SwarmRestore {
             return before;
         }
         int length = ByteBuffer.wrap(before, LINE.length, Integer.BYTES).getInt();
-        byte[] header = from.readNBytes(Math.clamp(length, 0, MOST_HEADER));
+        byte[] header = from.readNBytes(Math.clamp(length, 0, MAX_HEADER));
         return ByteBuffer.allocate(before.length + header.length)
                 .put(before)
                 .put(header)

@@ -27,7 +27,7 @@ import java.util.Map;
 /** Lists tasks, sorted by name. Among tasks with the same name, the newest comes first. */
 public final class TaskTable {
 
-    private static final int MOST_ERROR = 30;
+    private static final int MAX_ERROR = 30;
 
     private static final Listing LISTING = Listing.columns(
             "ID", "ID",
@@ -159,7 +159,7 @@ public final class TaskTable {
         if (error.isEmpty()) {
             return "";
         }
-        boolean cut = !wholeErrors && error.length() > MOST_ERROR;
-        return '"' + (cut ? error.substring(0, MOST_ERROR - 1) + "…" : error) + '"';
+        boolean cut = !wholeErrors && error.length() > MAX_ERROR;
+        return '"' + (cut ? error.substring(0, MAX_ERROR - 1) + "…" : error) + '"';
     }
 }

@@ -23,7 +23,7 @@ import java.util.zip.ZipEntry;
 public final class UpgradeMain {
 
     /** The cache accepts classes from version 50 on; most libraries are compiled for version 52. */
-    private static final int LEAST_VERSION = 50;
+    private static final int MIN_VERSION = 50;
 
     private static final int NEW_VERSION = ClassFile.JAVA_8_VERSION;
 
@@ -58,7 +58,7 @@ public final class UpgradeMain {
                 continue;
             }
             ClassModel model = classFile.parse(entry.getValue());
-            if (model.majorVersion() < LEAST_VERSION) {
+            if (model.majorVersion() < MIN_VERSION) {
                 entry.setValue(classFile.transformClass(model, ClassTransform.ofStateful(NewVersion::new)));
                 changed = true;
             }

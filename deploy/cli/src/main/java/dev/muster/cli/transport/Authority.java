@@ -12,7 +12,7 @@ record Authority(String user, String host, String port, String path) {
     private static final Pattern FORM =
             Pattern.compile("(?:([^/@]*)@)?(?:\\[([0-9a-fA-F:.%\\w]+)]|([^/@:\\[\\]\\s]*))(?::([0-9]{1,5}))?(/\\S*)?");
 
-    private static final int MOST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
 
     /**
      * Parses the text.
@@ -21,7 +21,7 @@ record Authority(String user, String host, String port, String path) {
      */
     static Authority parse(String whole, String text) {
         Matcher form = FORM.matcher(text);
-        if (!form.matches() || (form.group(4) != null && Integer.parseInt(form.group(4)) > MOST_PORT)) {
+        if (!form.matches() || (form.group(4) != null && Integer.parseInt(form.group(4)) > MAX_PORT)) {
             throw new UnreachableFailure("unable to parse docker host `" + whole + "`: expected HOST:PORT");
         }
         String host = form.group(2) != null ? form.group(2) : form.group(3);

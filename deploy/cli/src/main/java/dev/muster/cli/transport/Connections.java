@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Connections implements AutoCloseable {
 
     /** How long an idle connection is reused: a server may close it, and a call must not be sent twice. */
-    private static final Duration LONGEST_IDLE = Duration.ofSeconds(5);
+    private static final Duration MAX_IDLE = Duration.ofSeconds(5);
 
     private final LongSupplier nanos;
     private final Duration patience;
@@ -32,7 +32,7 @@ final class Connections implements AutoCloseable {
         Connection kept = idle;
         idle = null;
         if (kept != null) {
-            if (nanos.getAsLong() - idleSince < LONGEST_IDLE.toNanos()) {
+            if (nanos.getAsLong() - idleSince < MAX_IDLE.toNanos()) {
                 return kept;
             }
             kept.close();

@@ -29,17 +29,17 @@ public final class Daemon implements AutoCloseable {
      * The timeout of a call. The slowest calls are a join, which the daemon gives up after 20 s, and a deploy that asks
      * registries.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The largest answer is a list of all tasks: a few hundred bytes each. */
-    private static final int MOST_BYTES = 256 << 20;
+    private static final int MAX_BYTES = 256 << 20;
 
     private final Supplier<DaemonAddress> where;
     private @Nullable DaemonAddress found;
     private final Connections connections;
 
     public Daemon(Supplier<DaemonAddress> where, LongSupplier nanos) {
-        this(where, nanos, PATIENCE);
+        this(where, nanos, TIMEOUT);
     }
 
     public Daemon(Supplier<DaemonAddress> where, LongSupplier nanos, Duration patience) {
@@ -96,7 +96,7 @@ public final class Daemon implements AutoCloseable {
             boolean open = false;
             try {
                 exchange = HttpExchange.send(connection, method, path, contentType, body);
-                answer = exchange.bytes(MOST_BYTES);
+                answer = exchange.bytes(MAX_BYTES);
                 open = connection.isCostly() && exchange.leavesOpen();
             } finally {
                 if (open) {
@@ -121,7 +121,7 @@ public final class Daemon implements AutoCloseable {
             HttpExchange exchange = HttpExchange.send(
                     connection, "POST", call.path(), "application/connect+proto", Envelopes.of(request));
             if (exchange.status() / 100 != 2) {
-                throw refusal(exchange.status(), exchange.bytes(Envelopes.MOST));
+                throw refusal(exchange.status(), exchange.bytes(Envelopes.MAX));
             }
             connection.waitForever();
             receive(exchange.body(), call.responses(), messages);
@@ -140,7 +140,7 @@ public final class Daemon implements AutoCloseable {
                         }
                     });
             if (exchange.status() / 100 != 2) {
-                throw refusal(exchange.status(), exchange.bytes(Envelopes.MOST));
+                throw refusal(exchange.status(), exchange.bytes(Envelopes.MAX));
             }
             var answers = new ArrayList<R>();
             receive(exchange.body(), call.responses(), answers::add);
@@ -165,7 +165,7 @@ public final class Daemon implements AutoCloseable {
                 HttpExchange exchange =
                         HttpExchange.upgrade(connection, call.path(), "application/proto", first.toByteArray());
                 if (exchange.status() != HttpExchange.UPGRADED) {
-                    throw refusal(exchange.status(), exchange.bytes(Envelopes.MOST));
+                    throw refusal(exchange.status(), exchange.bytes(Envelopes.MAX));
                 }
                 connection.waitForever();
                 return new CallConversation<>(connection, connection.input(), call);

@@ -12,7 +12,7 @@ import java.util.function.Function;
  * same failures as {@link Daemon}.
  */
 public final class DockerStreams {
-    private static final int LARGEST_REFUSAL_BYTES = 1 << 20;
+    private static final int MAX_REFUSAL_BYTES = 1 << 20;
     private static final int ALREADY_SO = 304;
     private static final int PIECE_BYTES = 64 << 10;
 
@@ -114,7 +114,7 @@ public final class DockerStreams {
 
     private HttpExchange accepted(HttpExchange exchange) throws IOException {
         if (exchange.status() / 100 != 2 && exchange.status() != ALREADY_SO) {
-            throw refusal.apply(exchange.status(), exchange.bytes(LARGEST_REFUSAL_BYTES));
+            throw refusal.apply(exchange.status(), exchange.bytes(MAX_REFUSAL_BYTES));
         }
         return exchange;
     }
@@ -137,7 +137,7 @@ public final class DockerStreams {
             try {
                 var exchange = HttpExchange.upgrade(connection, path, "application/json", new byte[0]);
                 if (exchange.status() != HttpExchange.UPGRADED) {
-                    throw refusal.apply(exchange.status(), exchange.bytes(LARGEST_REFUSAL_BYTES));
+                    throw refusal.apply(exchange.status(), exchange.bytes(MAX_REFUSAL_BYTES));
                 }
                 connection.waitForever();
                 return new Attached() {

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class Envelopes {
 
-    static final int MOST = 16 << 20;
+    static final int MAX = 16 << 20;
 
     private static final int END_OF_STREAM = 2;
     private static final int COMPRESSED = 1;
@@ -42,7 +42,7 @@ final class Envelopes {
         }
         int flags = head[0];
         int length = ByteBuffer.wrap(head, 1, 4).getInt();
-        if (length < 0 || length > MOST || (flags & COMPRESSED) != 0) {
+        if (length < 0 || length > MAX || (flags & COMPRESSED) != 0) {
             throw new IOException("the stream has an envelope that cannot be read");
         }
         byte[] payload = stream.readNBytes(length);

@@ -16,9 +16,9 @@ import java.util.Map;
 final class HttpExchange {
 
     /** The daemon's header lines are short; this limit protects against another program that answers on the socket. */
-    private static final int MOST_LINE = 16 << 10;
+    private static final int MAX_LINE = 16 << 10;
 
-    private static final int MOST_HEADERS = 100;
+    private static final int MAX_HEADERS = 100;
 
     static final int UPGRADED = 101;
 
@@ -99,7 +99,7 @@ final class HttpExchange {
             Map<String, String> headers = new HashMap<>();
             for (String header = line(input); !header.isEmpty(); header = line(input)) {
                 int colon = header.indexOf(':');
-                if (colon < 1 || headers.size() >= MOST_HEADERS) {
+                if (colon < 1 || headers.size() >= MAX_HEADERS) {
                     throw new IOException("the answer's headers are broken");
                 }
                 headers.put(
@@ -119,7 +119,7 @@ final class HttpExchange {
             if (next < 0) {
                 throw new EOFException("the daemon closed the connection");
             }
-            if (line.size() >= MOST_LINE) {
+            if (line.size() >= MAX_LINE) {
                 throw new IOException("the answer has a line that is too long");
             }
             line.write(next);

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  */
 final class SshConnection implements Connection {
 
-    private static final int MOST_WORDS = 4 << 10;
+    private static final int MAX_WORDS = 4 << 10;
 
     private final DaemonAddress.Ssh address;
     private final Process ssh;
@@ -116,7 +116,7 @@ final class SshConnection implements Connection {
     }
 
     private UnreachableFailure refused() throws IOException {
-        String words = new String(ssh.getErrorStream().readNBytes(MOST_WORDS), StandardCharsets.UTF_8)
+        String words = new String(ssh.getErrorStream().readNBytes(MAX_WORDS), StandardCharsets.UTF_8)
                 .replace("\r", "")
                 .strip();
         String hint = words.contains("not found")

@@ -23,7 +23,7 @@ import javax.net.ssl.SSLSocket;
 final class TlsConnection implements Connection {
 
     /** The connect timeout. A daemon that does not answer in this time is down, or a firewall drops the packets. */
-    private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final DaemonAddress.Remote address;
     private final SSLSocket socket;
@@ -38,7 +38,7 @@ final class TlsConnection implements Connection {
 
     static TlsConnection connect(DaemonAddress.Remote address, Duration patience) throws IOException {
         var factory = TlsCredentials.context(address.tls()).getSocketFactory();
-        Duration first = patience.compareTo(CONNECT_PATIENCE) < 0 ? patience : CONNECT_PATIENCE;
+        Duration first = patience.compareTo(CONNECT_TIMEOUT) < 0 ? patience : CONNECT_TIMEOUT;
         Socket plain = dial(address, first);
         try {
             plain.setSoTimeout((int) first.toMillis());

@@ -23,7 +23,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /** Builds the JDK's TLS context from the user's files. */
 final class TlsCredentials {
 
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     private TlsCredentials() {}
 
@@ -93,7 +93,7 @@ final class TlsCredentials {
 
     private static byte[] read(Path file, String flag) {
         try {
-            if (Files.size(file) > MOST_BYTES) {
+            if (Files.size(file) > MAX_BYTES) {
                 throw new UnreachableFailure(file + " is too large to be the file that " + flag + " needs");
             }
             return Files.readAllBytes(file);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class EnvFile {
 
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private EnvFile() {}
 
@@ -43,9 +43,9 @@ public final class EnvFile {
 
     private static byte[] bytes(String name, Console console) {
         try (InputStream input = Files.newInputStream(console.directory().resolve(name))) {
-            byte[] bytes = input.readNBytes(MOST_BYTES + 1);
-            if (bytes.length > MOST_BYTES) {
-                throw new CommandFailure("env file " + name + " is larger than " + MOST_BYTES + " bytes");
+            byte[] bytes = input.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new CommandFailure("env file " + name + " is larger than " + MAX_BYTES + " bytes");
             }
             return bytes;
         } catch (NoSuchFileException _) {

@@ -20,7 +20,7 @@ final class CertificateFiles {
     private static final System.Logger LOG = System.getLogger(CertificateFiles.class.getName());
 
     /** A chain and a key take only a few kilobytes. */
-    private static final int LARGEST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private final Path certificate;
     private final Path key;
@@ -71,7 +71,7 @@ final class CertificateFiles {
 
     static byte[] read(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(LARGEST_BYTES);
+            return in.readNBytes(MAX_BYTES);
         } catch (NoSuchFileException e) {
             throw new IOException("there is no file " + file, e);
         } catch (IOException e) {

@@ -31,7 +31,7 @@ record DoorSettings(
         Optional<OpenId.Settings> provider,
         GroupRoles roles) {
     /** A shorter secret could be guessed. */
-    private static final int SHORTEST_SECRET = 16;
+    private static final int MIN_SECRET = 16;
 
     /** @throws IllegalArgumentException if an option is wrong or needs another option that is missing */
     static DoorSettings of(DaemonOptions daemon, InstantSource clock) {
@@ -50,7 +50,7 @@ record DoorSettings(
                         ? Optional.empty()
                         : Optional.of(new CertificateFiles(certificate, key, clock)),
                 options.proxies.stream().map(DoorSettings::range).toList(),
-                secret(options.proxySecret, SHORTEST_SECRET),
+                secret(options.proxySecret, MIN_SECRET),
                 provider(options, roles, daemon.registries.settings()),
                 roles);
     }

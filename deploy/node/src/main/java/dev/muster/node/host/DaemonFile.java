@@ -17,7 +17,7 @@ import picocli.CommandLine;
 /** Reads daemon.json and merges it with the command line. */
 public final class DaemonFile {
 
-    private static final int LARGEST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private DaemonFile() {}
 
@@ -123,8 +123,8 @@ public final class DaemonFile {
 
     private static JsonNode read(Path file) {
         try (var in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(LARGEST_BYTES + 1);
-            if (bytes.length > LARGEST_BYTES) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
                 throw new IllegalArgumentException("the file is larger than 1 MiB");
             }
             var problems = new Problems();

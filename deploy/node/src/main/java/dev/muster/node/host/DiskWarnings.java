@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Adds a warning to {@code info} if a disk is full: many errors that follow from it do not name the cause. */
 public final class DiskWarnings {
     /** With less free space, a leader accepts no changes, and an image hardly fits. */
-    private static final long LEAST_BYTES = 96L * 1024 * 1024;
+    private static final long MIN_BYTES = 96L * 1024 * 1024;
 
     private static final long MEGABYTE = 1024 * 1024;
 
@@ -34,7 +34,7 @@ public final class DiskWarnings {
     }
 
     static Optional<String> of(Path directory, long freeBytes) {
-        return freeBytes >= LEAST_BYTES
+        return freeBytes >= MIN_BYTES
                 ? Optional.empty()
                 : Optional.of("the disk is full: " + directory + " has " + freeBytes / MEGABYTE
                         + " MB left. Containers keep running, but new images, logs and changes of the cluster need"

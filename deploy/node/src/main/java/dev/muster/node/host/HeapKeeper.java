@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 /** Carries out the {@link HeapPlan} in this JVM, on a virtual thread that lives as long as the process. */
 public final class HeapKeeper {
     private static final System.Logger LOG = System.getLogger(HeapKeeper.class.getName());
-    private static final String LEAST_FREE = "MinHeapFreeRatio";
-    private static final String MOST_FREE = "MaxHeapFreeRatio";
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
 
     /** The young generation gets a quarter of the old one's size, so it becomes larger than all live objects. Unused room is not resident. */
     private static final String WIDE_PERCENT = "88";
@@ -42,12 +42,12 @@ public final class HeapKeeper {
     /** The JVM refuses a minimum above the maximum, which decides the order of the changes. */
     private static void collectWidely() {
         var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        var least = jvm.getVMOption(LEAST_FREE).getValue();
-        var most = jvm.getVMOption(MOST_FREE).getValue();
-        jvm.setVMOption(MOST_FREE, "100");
-        jvm.setVMOption(LEAST_FREE, WIDE_PERCENT);
+        var least = jvm.getVMOption(MIN_FREE).getValue();
+        var most = jvm.getVMOption(MAX_FREE).getValue();
+        jvm.setVMOption(MAX_FREE, "100");
+        jvm.setVMOption(MIN_FREE, WIDE_PERCENT);
         System.gc();
-        jvm.setVMOption(LEAST_FREE, least);
-        jvm.setVMOption(MOST_FREE, most);
+        jvm.setVMOption(MIN_FREE, least);
+        jvm.setVMOption(MAX_FREE, most);
     }
 }

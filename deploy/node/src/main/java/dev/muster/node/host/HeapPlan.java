@@ -25,7 +25,7 @@ final class HeapPlan {
     private static final long WIDE_BYTES = 96 * MIB;
 
     /** With more live objects, the pause of a full collection could start an election. Such a heap is left to the JVM. */
-    private static final long MOST_LIVE_BYTES = 64 * MIB;
+    private static final long MAX_LIVE_BYTES = 64 * MIB;
 
     /** A second in which less is allocated is a quiet one. */
     private static final long BUSY_BYTES = 4 * MIB;
@@ -43,7 +43,7 @@ final class HeapPlan {
         quietSeconds = usedBytes - usedBefore >= BUSY_BYTES ? 0 : Math.min(QUIET_SECONDS, quietSeconds + 1);
         usedBefore = usedBytes;
         live = Math.min(live, usedBytes);
-        if (live > MOST_LIVE_BYTES) {
+        if (live > MAX_LIVE_BYTES) {
             return Optional.empty();
         }
         long limit = room == Room.TIGHT ? Math.max(IDLE_BYTES, live * 3 / 2) : 2 * live + WIDE_BYTES;

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** The daemon's options for pulling and pushing images. */
 public final class RegistryOptions {
 
-    private static final int MOST_TRANSFERS = 1000;
+    private static final int MAX_TRANSFERS = 1000;
 
     @Option(
             names = "--registry-hosts",
@@ -100,9 +100,9 @@ public final class RegistryOptions {
 
     /** As in Docker, 0 means no limit. */
     private static int transfers(String option, int count) {
-        if (count < 0 || count > MOST_TRANSFERS) {
-            throw new IllegalArgumentException(option + " must be from 0 to " + MOST_TRANSFERS + ", not " + count);
+        if (count < 0 || count > MAX_TRANSFERS) {
+            throw new IllegalArgumentException(option + " must be from 0 to " + MAX_TRANSFERS + ", not " + count);
         }
-        return count == 0 ? MOST_TRANSFERS : count;
+        return count == 0 ? MAX_TRANSFERS : count;
     }
 }

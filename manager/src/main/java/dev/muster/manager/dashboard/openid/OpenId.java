@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * asked.
  */
 public final class OpenId {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int STATE_BYTES = 16;
 
     /** Anyone can start a login, so the load on this manager and on the provider must be limited. */
@@ -144,7 +144,7 @@ public final class OpenId {
         if (!own
                 || clock.instant()
                         .isAfter(Instant.ofEpochMilli(Long.parseLong(begun.substring(begun.indexOf('.') + 1)))
-                                .plus(PATIENCE))) {
+                                .plus(TIMEOUT))) {
             throw new HttpFailure(
                     401, "This login took longer than 10 minutes, or was begun elsewhere. Sign in again.");
         }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 final class ProviderCalls {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int LARGEST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
     private static final JsonMapper JSON = new JsonMapper();
     private static final TypeReference<Map<String, Object>> CLAIMS = new TypeReference<>() {};
 
@@ -184,7 +184,7 @@ final class ProviderCalls {
             return client.send(
                     address,
                     request.timeout(TIMEOUT).header("Accept", "application/json"),
-                    BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_BYTES));
+                    BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
         } catch (IOException e) {
             throw broken((e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage())
                     + proxy.map(one -> " (through the proxy " + one + "; musterd --no-proxy names exceptions)")

@@ -11,7 +11,7 @@ import java.util.Map;
 /** One-time login codes that are valid for ten minutes. They exist only in this manager's memory. Any thread. */
 public final class LoginCodes {
     static final Duration LIFETIME = Duration.ofMinutes(10);
-    private static final int MOST = 100;
+    private static final int MAX = 100;
     private static final int BYTES = 16;
 
     private final SecureRandom random;
@@ -29,7 +29,7 @@ public final class LoginCodes {
         String code = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
         Instant now = clock.instant();
         ends.values().removeIf(now::isAfter);
-        if (ends.size() >= MOST) {
+        if (ends.size() >= MAX) {
             ends.remove(ends.keySet().iterator().next());
         }
         ends.put(code, now.plus(LIFETIME));

@@ -47,7 +47,7 @@ public record Session(String name, String grant, Instant began) {
      */
     boolean lasts(Instant used, Instant now) {
         return now.isBefore((given().isPresent() ? began : used).plus(IDLE))
-                && now.isBefore(began.plus(SessionEnds.LONGEST));
+                && now.isBefore(began.plus(SessionEnds.MAX_DURATION));
     }
 
     String text() {

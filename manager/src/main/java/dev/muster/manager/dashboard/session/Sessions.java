@@ -43,7 +43,7 @@ public final class Sessions {
     /** The minimum interval between renewals of the cookie. */
     private static final Duration NOTED = Duration.ofMinutes(10);
 
-    private static final int MOST_ENDED = 1000;
+    private static final int MAX_ENDED = 1000;
 
     private final Supplier<byte[]> secret;
     private final Supplier<ClusterState> state;
@@ -109,7 +109,7 @@ public final class Sessions {
     /** Ends the caller's session on this manager immediately; returns the header that removes its cookie. */
     public synchronized String end(Exchange exchange) {
         session(exchange).ifPresent(session -> {
-            if (untold.size() >= MOST_ENDED) {
+            if (untold.size() >= MAX_ENDED) {
                 untold.remove(untold.iterator().next());
             }
             untold.add(session);
@@ -120,7 +120,7 @@ public final class Sessions {
     /** Sessions that were ended here, and of which the other managers do not know yet. */
     public synchronized List<Session> untold() {
         Instant now = clock.instant();
-        untold.removeIf(session -> now.isAfter(session.began().plus(SessionEnds.LONGEST)));
+        untold.removeIf(session -> now.isAfter(session.began().plus(SessionEnds.MAX_DURATION)));
         return List.copyOf(untold);
     }
 

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 record Grouping(String by) {
     private static final String LABELS = "node.labels.";
     private static final String ROLE = "node.role";
-    private static final int MOST_GROUPS = 30;
+    private static final int MAX_GROUPS = 30;
 
     /** Whether the key is valid. */
     boolean isKnown() {
@@ -48,13 +48,13 @@ record Grouping(String by) {
         for (Node node : nodes) {
             node.getSpec().getAnnotations().getLabelsMap().forEach((label, value) -> {
                 Set<String> known = values.computeIfAbsent(label, _ -> new TreeSet<>());
-                if (known.size() <= MOST_GROUPS) {
+                if (known.size() <= MAX_GROUPS) {
                     known.add(value);
                 }
             });
         }
         return values.entrySet().stream()
-                .filter(entry -> entry.getValue().size() > 1 && entry.getValue().size() <= MOST_GROUPS)
+                .filter(entry -> entry.getValue().size() > 1 && entry.getValue().size() <= MAX_GROUPS)
                 .map(entry -> LABELS + entry.getKey())
                 .limit(6)
                 .toList();

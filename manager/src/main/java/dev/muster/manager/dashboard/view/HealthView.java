@@ -27,7 +27,7 @@ public record HealthView(
         List<ServiceView.Fact> facts,
         ClusterSettingsView settings,
         Map<String, String> fields) {
-    private static final int MOST_CERTIFICATES = 4;
+    private static final int MAX_CERTIFICATES = 4;
 
     /** A manager, and the disk that its log needs. */
     public record Manager(String id, String name, Mark mark, String says, String address, String version, Meter disk) {}
@@ -94,7 +94,7 @@ public record HealthView(
                                 Nodes.endsSoon(moment.state(), end) ? Mark.WARN : Mark.OK,
                                 end)))
                 .sorted(Comparator.comparing(certificate -> certificate.end().at()))
-                .limit(MOST_CERTIFICATES)
+                .limit(MAX_CERTIFICATES)
                 .forEach(certificates::add);
         return certificates;
     }

@@ -8,7 +8,7 @@ public final class LineDifference {
     private static final int AROUND = 3;
 
     /** The maximum size of the table that finds common lines. Larger texts are shown as completely replaced. */
-    private static final long MOST_CELLS = 1_000_000;
+    private static final long MAX_CELLS = 1_000_000;
 
     /** The kind of change to a line. */
     public enum Change {
@@ -49,7 +49,7 @@ public final class LineDifference {
 
     private static List<Line> changed(List<String> before, List<String> after) {
         var lines = new ArrayList<Line>();
-        int[][] common = (long) before.size() * after.size() > MOST_CELLS ? new int[0][0] : common(before, after);
+        int[][] common = (long) before.size() * after.size() > MAX_CELLS ? new int[0][0] : common(before, after);
         int old = 0;
         int now = 0;
         while (old < before.size() || now < after.size()) {

@@ -31,7 +31,7 @@ public record LogsView(
         String words,
         String lines) {
     /** Nobody reads a longer list; users type a name instead. */
-    private static final int MOST_CHOICES = 200;
+    private static final int MAX_CHOICES = 200;
 
     /**
      * A filter that is set.
@@ -57,13 +57,13 @@ public record LogsView(
                 moment.services().stream()
                         .map(ServiceHealth::name)
                         .sorted()
-                        .limit(MOST_CHOICES)
+                        .limit(MAX_CHOICES)
                         .toList(),
                 state.nodes().keySet().stream()
                         .map(id -> NodeName.of(state, id))
                         .sorted()
                         .distinct()
-                        .limit(MOST_CHOICES)
+                        .limit(MAX_CHOICES)
                         .toList(),
                 wrap,
                 times,

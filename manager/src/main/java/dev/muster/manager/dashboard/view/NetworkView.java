@@ -19,7 +19,7 @@ public record NetworkView(
         Map<String, String> fields,
         List<Member> members,
         List<ServiceView.Fact> facts) {
-    private static final int MOST_MEMBERS = 200;
+    private static final int MAX_MEMBERS = 200;
 
     /**
      * A service in the network.
@@ -72,7 +72,7 @@ public record NetworkView(
                 .flatMap(entry -> state.service(entry.getKey()).stream()
                         .map(service -> new Member(UsedBy.name(service), address(service, network), entry.getValue())))
                 .sorted(Comparator.comparing(Member::service))
-                .limit(MOST_MEMBERS)
+                .limit(MAX_MEMBERS)
                 .toList();
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A node's events, as far as the cluster has them: newest first, with repeated events merged. Pure. */
 public final class NodeEvents {
-    private static final int MOST = 20;
+    private static final int MAX = 20;
 
     private NodeEvents() {}
 
@@ -44,7 +44,7 @@ public final class NodeEvents {
             changes(state, node).map(entry -> of(entry, now)).forEach(events::add);
         }
         events.sort(Comparator.comparing((Event event) -> event.age().at()).reversed());
-        return together(events).stream().limit(MOST).toList();
+        return together(events).stream().limit(MAX).toList();
     }
 
     private static Optional<Event> of(ClusterState all, Task task, Instant now) {

@@ -36,7 +36,7 @@ public record NodeView(
         List<Label> labels,
         List<NodeEvents.Event> events,
         List<ServiceView.Fact> facts) {
-    private static final int MOST_TASKS = 200;
+    private static final int MAX_TASKS = 200;
     private static final long NANOS = 1_000_000_000;
 
     public record Task(String service, String place, Mark mark, String state, Age age) {}
@@ -98,8 +98,8 @@ public record NodeView(
                 Nodes.reference(state, node),
                 acts,
                 Drain.of(state, node),
-                tasks.stream().limit(MOST_TASKS).toList(),
-                Math.max(0, tasks.size() - MOST_TASKS),
+                tasks.stream().limit(MAX_TASKS).toList(),
+                Math.max(0, tasks.size() - MAX_TASKS),
                 resources(moment, node),
                 node.getSpec().getAnnotations().getLabelsMap().keySet().stream()
                         .sorted()

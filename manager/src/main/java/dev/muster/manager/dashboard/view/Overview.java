@@ -35,11 +35,11 @@ public record Overview(
         boolean isEmpty) {
 
     private static final Set<String> KNOWN = Set.of("service", "group", "all");
-    private static final int MOST_PROBLEMS = 50;
-    private static final int MOST_UPDATES = 20;
+    private static final int MAX_PROBLEMS = 50;
+    private static final int MAX_UPDATES = 20;
 
     /** If more nodes than this are down, they are shown as one problem. */
-    private static final int MOST_NODES_APART = 3;
+    private static final int MAX_NODES_APART = 3;
 
     /** A rolling update. */
     public record Update(String service, String version, UpdateView view) {}
@@ -48,7 +48,7 @@ public record Overview(
         ClusterState state = moment.state();
         List<Problem> problems = problems(moment);
         var grouping = new Grouping(query.text("group"));
-        boolean small = state.nodes().size() <= Roll.MOST_NODES && grouping.by().isEmpty();
+        boolean small = state.nodes().size() <= Roll.MAX_NODES && grouping.by().isEmpty();
         long running =
                 moment.services().stream().mapToLong(ServiceHealth::running).sum();
         long desired =
@@ -66,7 +66,7 @@ public record Overview(
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD);
         return new Overview(
                 bad ? new Say(Mark.BAD, say.sentence(), say.more(), say.title()) : say,
-                problems.stream().limit(MOST_PROBLEMS).toList(),
+                problems.stream().limit(MAX_PROBLEMS).toList(),
                 updates(moment),
                 small ? Optional.of(Roll.of(moment, lit, !query.text("all").isEmpty())) : Optional.empty(),
                 small ? Optional.empty() : Optional.of(Towers.of(moment, grouping, lit)),
@@ -115,7 +115,7 @@ public record Overview(
                 .filter(node -> Nodes.mark(node).isTrouble())
                 .sorted(Comparator.comparing(node -> node.getDescription().getHostname()))
                 .toList();
-        if (down.size() > MOST_NODES_APART) {
+        if (down.size() > MAX_NODES_APART) {
             problems.add(together(moment, down));
         } else {
             down.forEach(node -> problems.add(down(node, now)));
@@ -178,7 +178,7 @@ public record Overview(
     private static List<Update> updates(Moment moment) {
         return moment.services().stream()
                 .filter(ServiceHealth::updating)
-                .limit(MOST_UPDATES)
+                .limit(MAX_UPDATES)
                 .flatMap(health -> {
                     Service service = moment.state().service(health.id()).orElseThrow();
                     return UpdateView.of(moment, service).stream()

@@ -34,7 +34,7 @@ public record PayloadView(
         List<LineDifference.Line> difference,
         List<Version> versions,
         List<ServiceView.Fact> facts) {
-    private static final int MOST_BYTES = 100_000;
+    private static final int MAX_BYTES = 100_000;
 
     /** One of its versions, the newest first. */
     public record Version(long number, Age created, UsedBy users) {}
@@ -67,7 +67,7 @@ public record PayloadView(
                 users,
                 restarts(state, payload, earlier),
                 text,
-                payload.data().size() > MOST_BYTES,
+                payload.data().size() > MAX_BYTES,
                 earlier.isEmpty() || text.isEmpty()
                         ? List.of()
                         : LineDifference.between(text(earlier.getFirst().data()), text),
@@ -82,7 +82,7 @@ public record PayloadView(
 
     /** Empty if the data contains control characters, and so is not text. */
     private static String text(ByteString data) {
-        String text = data.size() > MOST_BYTES ? data.substring(0, MOST_BYTES).toStringUtf8() : data.toStringUtf8();
+        String text = data.size() > MAX_BYTES ? data.substring(0, MAX_BYTES).toStringUtf8() : data.toStringUtf8();
         return data.isValidUtf8() && text.chars().noneMatch(letter -> letter < ' ' && "\t\n\r".indexOf(letter) < 0)
                 ? text
                 : "";

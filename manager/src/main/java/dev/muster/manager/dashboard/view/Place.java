@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param summary a short description of the former tasks
  */
 public record Place(String name, Optional<Now> now, List<Former> former, String summary) {
-    private static final int MOST_FORMER = 4;
+    private static final int MAX_FORMER = 4;
     private static final Comparator<Task> NEWEST_FIRST = Comparator.comparing(
                     (Task task) -> Timestamps.instant(task.getMeta().getCreatedAt()))
             .reversed();
@@ -59,7 +59,7 @@ public record Place(String name, Optional<Now> now, List<Former> former, String 
                 name(state, any),
                 newestFirst.stream().filter(TaskStates::active).findFirst().map(task -> now(moment, task, former)),
                 former.stream()
-                        .limit(MOST_FORMER)
+                        .limit(MAX_FORMER)
                         .map(task -> new Former(
                                 new Age(Timestamps.instant(task.getStatus().getTimestamp()), moment.now()),
                                 Endings.how(state, task),

@@ -17,12 +17,12 @@ import java.util.TreeMap;
  */
 public record RevisionView(
         long number, boolean current, Age made, String by, List<PlanView.Field> fields, Map<String, String> back) {
-    private static final int MOST = 10;
+    private static final int MAX = 10;
 
     /** Newest first. Values that may be passwords are left out. */
     static List<RevisionView> of(Moment moment, Service service) {
         return ServiceHistory.of(moment.state(), service, false).stream()
-                .limit(MOST)
+                .limit(MAX)
                 .map(version -> of(moment, service, version))
                 .toList();
     }

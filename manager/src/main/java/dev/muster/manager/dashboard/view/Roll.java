@@ -26,9 +26,9 @@ import java.util.stream.IntStream;
  */
 public record Roll(List<Column> columns, List<Row> rows, List<String> total, int more) {
     /** With more nodes, {@link Towers} are more useful. */
-    static final int MOST_NODES = 12;
+    static final int MAX_NODES = 12;
 
-    private static final int MOST_ROWS = 60;
+    private static final int MAX_ROWS = 60;
 
     /**
      * A node.
@@ -63,14 +63,14 @@ public record Roll(List<Column> columns, List<Row> rows, List<String> total, int
                 .toList();
         List<Row> rows = moment.services().stream()
                 .sorted(Comparator.comparing(service -> !service.name().equals(lit)))
-                .limit(MOST_ROWS)
+                .limit(MAX_ROWS)
                 .map(service -> row(state, service, nodes, lit, ended))
                 .toList();
         return new Roll(
                 nodes.stream().map(node -> column(moment, node)).toList(),
                 rows,
                 total(moment.usage(), nodes),
-                Math.max(0, moment.services().size() - MOST_ROWS));
+                Math.max(0, moment.services().size() - MAX_ROWS));
     }
 
     private static Row row(ClusterState state, ServiceHealth service, List<Node> nodes, String lit, boolean ended) {

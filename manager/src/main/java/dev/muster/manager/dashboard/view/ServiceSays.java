@@ -6,7 +6,7 @@ import java.util.Optional;
 /** The summaries of one service, and of several. Pure. */
 final class ServiceSays {
     /** A longer reason is shown below the sentence, not in it. */
-    private static final int LONGEST = 100;
+    private static final int MAX_LENGTH = 100;
 
     private ServiceSays() {}
 
@@ -50,7 +50,7 @@ final class ServiceSays {
     }
 
     private static Say trouble(ServiceHealth health, String runs, String risk) {
-        boolean fits = !health.reason().isEmpty() && health.reason().length() <= LONGEST;
+        boolean fits = !health.reason().isEmpty() && health.reason().length() <= MAX_LENGTH;
         return new Say(
                 health.mark(),
                 fits ? health.reason() : runs + ".",

@@ -36,7 +36,7 @@ public record ServiceView(
         List<RevisionView> revisions,
         Timeline timeline,
         Definition definition) {
-    private static final int MOST_PLACES = 100;
+    private static final int MAX_PLACES = 100;
     private static final Duration SHOWN = Duration.ofMinutes(15);
 
     public record Fact(String name, String value) {}
@@ -68,7 +68,7 @@ public record ServiceView(
                         || Timestamps.instant(task.getStatus().getTimestamp())
                                 .isAfter(moment.now().minus(SHOWN)))
                 .filter(task -> !task.getNodeId().isEmpty())
-                .limit(MOST_PLACES)
+                .limit(MAX_PLACES)
                 .toList();
         return new ServiceView(
                 ServiceSays.of(health, update.map(UpdateView::risk).orElse("")),
@@ -78,8 +78,8 @@ public record ServiceView(
                 previous(service),
                 Diagnosis.of(moment, service, health),
                 update,
-                places.stream().limit(MOST_PLACES).toList(),
-                Math.max(0, places.size() - MOST_PLACES),
+                places.stream().limit(MAX_PLACES).toList(),
+                Math.max(0, places.size() - MAX_PLACES),
                 UseView.of(moment, seen, seen.isEmpty() ? Map.of() : history.apply(seen)),
                 RevisionView.of(moment, service),
                 Timeline.of(moment, service),

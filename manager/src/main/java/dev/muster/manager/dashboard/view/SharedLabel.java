@@ -17,7 +17,7 @@ public record SharedLabel(String key, String value, long others) {
     private static final Set<String> PLACES =
             Set.of("rack", "zone", "room", "row", "region", "datacenter", "dc", "az", "site", "host", "building");
 
-    private static final int MOST_LABELS = 20;
+    private static final int MAX_LABELS = 20;
 
     /** Empty if fewer than two nodes are in trouble, or most of the others have their labels too. */
     static Optional<SharedLabel> of(Collection<Node> troubled, Collection<Node> all) {
@@ -25,7 +25,7 @@ public record SharedLabel(String key, String value, long others) {
             return Optional.empty();
         }
         return labels(troubled.iterator().next()).entrySet().stream()
-                .limit(MOST_LABELS)
+                .limit(MAX_LABELS)
                 .filter(label -> troubled.stream().allMatch(node -> has(node, label)))
                 .map(label -> new SharedLabel(
                         label.getKey(),

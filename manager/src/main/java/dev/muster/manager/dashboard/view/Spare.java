@@ -24,7 +24,7 @@ import java.util.Set;
  */
 public record Spare(Kind kind, String node, String service) {
     /** The maximum number of distinct constraint lists to check. Most services have the same constraints, or none. */
-    private static final int MOST_CONSTRAINTS = 64;
+    private static final int MAX_CONSTRAINTS = 64;
 
     /** The effect of another failure. */
     public enum Kind {
@@ -79,7 +79,7 @@ public record Spare(Kind kind, String node, String service) {
                     task.getPlacement().getConstraintsList(),
                     task.getPlacement().getPlatformsList(),
                     HostAccess.isWanted(task));
-            if (fitting.size() >= MOST_CONSTRAINTS && !fitting.containsKey(needs)) {
+            if (fitting.size() >= MAX_CONSTRAINTS && !fitting.containsKey(needs)) {
                 otherwise = Kind.UNKNOWN;
                 continue;
             }

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * revision, so that its consequences appear above the line. Pure.
  */
 public record Timeline(List<Event> events) {
-    private static final int MOST = 50;
-    private static final int MOST_NAMES = 4;
+    private static final int MAX = 50;
+    private static final int MAX_NAMES = 4;
 
     /**
      * An event, or several equal events.
@@ -78,7 +78,7 @@ public record Timeline(List<Event> events) {
         update(service, all);
         all.sort(Comparator.comparing(Happened::at).reversed());
         return new Timeline(together(all).stream()
-                .limit(MOST)
+                .limit(MAX)
                 .map(events -> event(events, moment.now()))
                 .toList());
     }
@@ -218,7 +218,7 @@ public record Timeline(List<Event> events) {
                 .map(one -> one.who().replaceFirst("^slot ", ""))
                 .distinct()
                 .toList();
-        String who = names.size() > MOST_NAMES || newest.who().equals("the task")
+        String who = names.size() > MAX_NAMES || newest.who().equals("the task")
                 ? alike.size() + " tasks"
                 : names.size() == 1
                         ? newest.who()

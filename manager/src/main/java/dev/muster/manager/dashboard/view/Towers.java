@@ -22,8 +22,8 @@ import java.util.TreeMap;
  * @param lit the highlighted service and its number of tasks; empty if there is none
  */
 public record Towers(List<Zone> zones, int tasksInADot, int more, List<String> names, String lit) {
-    private static final int MOST_NODES = 400;
-    private static final int MOST_DOTS = 3500;
+    private static final int MAX_NODES = 400;
+    private static final int MAX_DOTS = 3500;
     private static final int HIGHEST = 40;
 
     public record Zone(String name, String trouble, String says, List<Tower> towers) {}
@@ -58,11 +58,11 @@ public record Towers(List<Zone> zones, int tasksInADot, int more, List<String> n
                         .thenComparingInt(node -> -state.load(node.getId()).activeTasks())
                         .thenComparing(node -> node.getDescription().getHostname()))
                 .toList();
-        List<Node> shown = nodes.stream().limit(MOST_NODES).toList();
+        List<Node> shown = nodes.stream().limit(MAX_NODES).toList();
         int tasks = shown.stream()
                 .mapToInt(node -> state.load(node.getId()).activeTasks())
                 .sum();
-        var making = new Making(moment, tasks > MOST_DOTS ? 10 : 1, lit, new HashMap<>());
+        var making = new Making(moment, tasks > MAX_DOTS ? 10 : 1, lit, new HashMap<>());
         Map<String, List<Node>> groups = new TreeMap<>();
         shown.forEach(node -> groups.computeIfAbsent(grouping.of(node), _ -> new ArrayList<>())
                 .add(node));

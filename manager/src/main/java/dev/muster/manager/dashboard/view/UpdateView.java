@@ -37,7 +37,7 @@ public record UpdateView(
         String risk,
         boolean paused,
         String message) {
-    private static final int MOST_SLOTS = 60;
+    private static final int MAX_SLOTS = 60;
     private static final String ONE_MORE = " if one more slot fails.";
     private static final Pattern TASK = Pattern.compile("task ([0-9a-z]{25})");
     private static final UpdateConfig DEFAULT =
@@ -76,7 +76,7 @@ public record UpdateView(
         return Optional.of(new UpdateView(
                 noun(service),
                 "since " + age.clock() + by(state, service),
-                slots.stream().limit(MOST_SLOTS).toList(),
+                slots.stream().limit(MAX_SLOTS).toList(),
                 progress(slots),
                 rule(config, slots.size(), back),
                 paused ? "" : risk(config, failed, slots.size(), back),

@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
 public record UseView(List<Chart> charts, int left) {
     static final int WIDTH = 450;
     static final int HEIGHT = 80;
-    private static final int MOST_LINES = 20;
+    private static final int MAX_LINES = 20;
     private static final Duration SPAN = Duration.ofMinutes(15);
     private static final Duration GAP = Duration.ofSeconds(70);
     private static final long NANOS_PER_PERCENT = 10_000_000;
@@ -53,7 +53,7 @@ public record UseView(List<Chart> charts, int left) {
         if (all.isEmpty()) {
             return new UseView(List.of(), 0);
         }
-        List<Series> drawn = all.stream().limit(MOST_LINES).toList();
+        List<Series> drawn = all.stream().limit(MAX_LINES).toList();
         var limits =
                 state.revision(all.getFirst().task()).getTask().getResources().getLimits();
         return new UseView(

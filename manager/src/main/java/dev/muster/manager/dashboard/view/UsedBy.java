@@ -12,11 +12,11 @@ import java.util.List;
  * @param more the number of services that are not named
  */
 public record UsedBy(List<String> services, int more) {
-    private static final int MOST = 6;
+    private static final int MAX = 6;
 
     static UsedBy of(Collection<String> services) {
         List<String> sorted = services.stream().distinct().sorted().toList();
-        return new UsedBy(sorted.stream().limit(MOST).toList(), Math.max(0, sorted.size() - MOST));
+        return new UsedBy(sorted.stream().limit(MAX).toList(), Math.max(0, sorted.size() - MAX));
     }
 
     static UsedBy of(ClusterState state, ObjectKey key) {

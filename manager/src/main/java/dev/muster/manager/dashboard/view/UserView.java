@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param done the user's actions, newest first
  */
 public record UserView(Say say, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done) {
-    private static final int MOST_DONE = 20;
+    private static final int MAX_DONE = 20;
 
     /** Empty if there is no such user. */
     public static Optional<UserView> of(Moment moment, String name) {
@@ -33,7 +33,7 @@ public record UserView(Say say, UsersView.Row user, Map<String, String> fields, 
                 Map.of("user", user.getName(), "was", user.getRole()),
                 AuditView.entries(moment).stream()
                         .filter(entry -> entry.who().equals(user.getName()))
-                        .limit(MOST_DONE)
+                        .limit(MAX_DONE)
                         .toList());
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param more the number of such nodes that are not shown
  */
 public record VolumeView(Say say, String name, String driver, UsedBy users, List<Place> places, int more) {
-    private static final int MOST_PLACES = 100;
+    private static final int MAX_PLACES = 100;
 
     /**
      * The volume on one node.
@@ -58,10 +58,10 @@ public record VolumeView(Say say, String name, String driver, UsedBy users, List
                 row.driver(),
                 row.users(),
                 places.stream()
-                        .limit(MOST_PLACES)
+                        .limit(MAX_PLACES)
                         .map(place -> new Place(
                                 place, Map.of("node", place.id(), "host", place.name(), "volume", row.name())))
                         .toList(),
-                Math.max(0, places.size() - MOST_PLACES));
+                Math.max(0, places.size() - MAX_PLACES));
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The list of volumes: named volumes that have content or that a service uses. Pure. */
 public record VolumesView(Say say, Page<Row> volumes) {
-    private static final int MOST_NODES = 4;
+    private static final int MAX_NODES = 4;
 
     /**
      * A volume.
@@ -114,8 +114,8 @@ public record VolumesView(Say say, Page<Row> volumes) {
         return new Row(
                 name,
                 driver(name, services),
-                places.stream().limit(MOST_NODES).toList(),
-                Math.max(0, places.size() - MOST_NODES),
+                places.stream().limit(MAX_NODES).toList(),
+                Math.max(0, places.size() - MAX_NODES),
                 UsedBy.of(services.stream().map(UsedBy::name).toList()));
     }
 

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 
 /** The forms of scalar values, by the type of their protobuf field. */
 final class PlainCodecs {
-    private static final BigInteger MOST_UNSIGNED = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
+    private static final BigInteger MAX_UNSIGNED = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
     private static final long NANOS = 1_000_000_000;
 
     static final Codec<String> TEXT = Codec.of(TextNode::valueOf, PlainCodecs::text);
@@ -97,7 +97,7 @@ final class PlainCodecs {
             case UINT64 ->
                 Codec.<Long>of(
                         PlainCodecs::unsigned,
-                        (json, where) -> whole(json, where, BigInteger.ZERO, MOST_UNSIGNED)
+                        (json, where) -> whole(json, where, BigInteger.ZERO, MAX_UNSIGNED)
                                 .longValue());
             case MESSAGE -> {
                 if (field.isMapField()) {

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LostNodeReconciler implements ControlLoop {
     /** How long swarm waits for a node that is down. */
-    private static final Duration PATIENCE = Duration.ofHours(24);
+    private static final Duration TIMEOUT = Duration.ofHours(24);
 
     /** Tasks in one change set. */
     private static final int CHUNK = 500;
 
     /** The approximate limit of change sets in one pass; the rest is left for the next pass. */
-    private static final int MOST = 10;
+    private static final int MAX = 10;
 
     @Override
     public String name() {
@@ -47,10 +47,10 @@ public final class LostNodeReconciler implements ControlLoop {
             if (node.getStatus().getState() != NodeState.NODE_DOWN) {
                 continue;
             }
-            var due = Timestamps.instant(node.getStatus().getSince()).plus(PATIENCE);
+            var due = Timestamps.instant(node.getStatus().getSince()).plus(TIMEOUT);
             if (due.isAfter(now)) {
                 wakeup = wakeup == null || due.isBefore(wakeup) ? due : wakeup;
-            } else if (changeSets.size() < MOST) {
+            } else if (changeSets.size() < MAX) {
                 orphan(state, node, now, changeSets);
             } else {
                 wakeup = now;
@@ -77,7 +77,7 @@ public final class LostNodeReconciler implements ControlLoop {
                 changeSets.add(changes.build());
                 changes = new ChangeSetBuilder(now, name()).require(node);
             }
-            if (changeSets.size() >= MOST) {
+            if (changeSets.size() >= MAX) {
                 return;
             }
         }

@@ -39,19 +39,19 @@ import java.util.random.RandomGenerator;
  */
 final class MovePass {
     /** Keeps one pass, and what it proposes in one step, small; the accepted changes trigger the next pass. */
-    private static final int MOST = 1000;
+    private static final int MAX = 1000;
 
     /** The wait for a successor that has no node: whatever could make room for it has usually happened by then. */
-    private static final Duration PATIENCE_WITH_SCHEDULER = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT_FOR_SCHEDULER = Duration.ofMinutes(1);
 
     /** With stop-first, the wait for a successor to be prepared. */
-    private static final Duration PATIENCE_WITH_PREPARATION = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT_FOR_PREPARATION = Duration.ofMinutes(1);
 
     /** The wait for a successor that has a node: pulling an image and becoming healthy can take minutes. */
-    private static final Duration PATIENCE_WITH_NODE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT_FOR_NODE = Duration.ofMinutes(10);
 
     /** Failures in a row after which a successor is not waited for any more. */
-    private static final long MOST_FAILURES = 3;
+    private static final long MAX_FAILURES = 3;
 
     /**
      * The minimum time that a task stays on a node where it does not fit. If loops judged a node differently, the task
@@ -96,7 +96,7 @@ final class MovePass {
             if (service.isEmpty() || !isOurs(service.get(), task)) {
                 continue;
             }
-            if (changeSets.size() >= MOST) {
+            if (changeSets.size() >= MAX) {
                 wakeAt(now);
                 return false;
             }
@@ -151,7 +151,7 @@ final class MovePass {
             reasons.add(reason(service, task, "stays until its replacement is prepared elsewhere"));
             return;
         }
-        var until = Timestamps.instant(task.getStopsFirstSince()).plus(PATIENCE_WITH_PREPARATION);
+        var until = Timestamps.instant(task.getStopsFirstSince()).plus(TIMEOUT_FOR_PREPARATION);
         if (until.isAfter(now) && !others.isEmpty() && others.stream().noneMatch(SlotTasks::isPlaceless)) {
             wakeAt(until);
         } else {
@@ -213,16 +213,16 @@ final class MovePass {
                                 && task.getRevision() == service.getRevision()
                                 && TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
                                 && !Timestamps.instant(task.getMeta().getCreatedAt())
-                                        .plus(PATIENCE_WITH_SCHEDULER)
+                                        .plus(TIMEOUT_FOR_SCHEDULER)
                                         .isAfter(now)));
     }
 
     private void awaitSuccessor(Service service, Task task, Task successor, String reason) {
         boolean placed = !TaskStates.before(successor.getStatus().getState(), TaskState.TASK_ASSIGNED);
         var until = Timestamps.instant(successor.getMeta().getCreatedAt())
-                .plus(placed ? PATIENCE_WITH_NODE : PATIENCE_WITH_SCHEDULER);
+                .plus(placed ? TIMEOUT_FOR_NODE : TIMEOUT_FOR_SCHEDULER);
         long failures = successor.getRestarts().getTotal() - task.getRestarts().getTotal();
-        if (!until.isAfter(now) || failures >= MOST_FAILURES) {
+        if (!until.isAfter(now) || failures >= MAX_FAILURES) {
             stopFirst(service, task, List.of(successor), reason);
         } else {
             wakeAt(until);

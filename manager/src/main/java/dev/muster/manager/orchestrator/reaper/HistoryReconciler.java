@@ -32,13 +32,13 @@ public final class HistoryReconciler implements ControlLoop {
     private static final long DEFAULT_LIMIT = 5;
 
     /** The most attempts of one slot that are kept for display, however many its restart policy allows. */
-    private static final long MOST_TRIES = 100;
+    private static final long MAX_TRIES = 100;
 
     /**
      * The same limit for all slots of a service together: managers hold them in memory, and a large service may fail as
      * a whole.
      */
-    private static final long MOST_TRIES_OF_SERVICE = 10_000;
+    private static final long MAX_TRIES_OF_SERVICE = 10_000;
 
     /** Deletions in one change set, and change sets in one pass. */
     private static final int CHUNK = 500;
@@ -89,7 +89,7 @@ public final class HistoryReconciler implements ControlLoop {
             return clusterLimit;
         }
         // A task that may be tried several times keeps all its attempts for display.
-        long most = Math.min(MOST_TRIES, MOST_TRIES_OF_SERVICE / Math.max(slots, 1));
+        long most = Math.min(MAX_TRIES, MAX_TRIES_OF_SERVICE / Math.max(slots, 1));
         return Math.min(attempts, Math.max(most, clusterLimit - 1)) + 1;
     }
 

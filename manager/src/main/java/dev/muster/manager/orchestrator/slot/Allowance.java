@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class Allowance {
     /** A pass of this size takes some megabytes and a few hundredths of a second. */
-    private static final int MOST = 4000;
+    private static final int MAX = 4000;
 
     /** The memory that a task takes once it has a node, addresses and a status; until then it takes half as much. */
     private static final long TASK_BYTES = 4096;
@@ -31,7 +31,7 @@ public final class Allowance {
     private final ClusterState state;
     private final Instant now;
     private final List<Reason> reasons = new ArrayList<>();
-    private int left = MOST;
+    private int left = MAX;
     private long room = -1;
     private Optional<Instant> again = Optional.empty();
 

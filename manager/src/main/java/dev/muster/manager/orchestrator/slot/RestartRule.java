@@ -27,7 +27,7 @@ public final class RestartRule {
     private static final Duration START_TIME = Duration.ofSeconds(2);
 
     /** Caps the attempts that {@code window} allows time for; more make no practical difference. */
-    private static final long MOST_DELAYS = 1000;
+    private static final long MAX_DELAYS = 1000;
 
     private RestartRule() {}
 
@@ -71,7 +71,7 @@ public final class RestartRule {
     private static Duration window(RestartPolicy policy) {
         var window = Durations.duration(policy.getWindow());
         long attempts =
-                Long.compareUnsigned(policy.getMaxAttempts(), MOST_DELAYS) < 0 ? policy.getMaxAttempts() : MOST_DELAYS;
+                Long.compareUnsigned(policy.getMaxAttempts(), MAX_DELAYS) < 0 ? policy.getMaxAttempts() : MAX_DELAYS;
         var delays = delay(policy).plus(START_TIME).multipliedBy(attempts);
         return window.isZero() || window.compareTo(delays) >= 0 ? window : window.plus(delays);
     }

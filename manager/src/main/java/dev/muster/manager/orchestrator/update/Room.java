@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 final class Room {
     /** Places counted on one node: about as many slots as one pass begins. */
-    private static final int MOST = 200;
+    private static final int MAX = 200;
 
     private final ClusterState state;
     private final Service service;
@@ -122,7 +122,7 @@ final class Room {
         if (hostPorts.stream().map(PortKey::of).anyMatch(taken::contains)) {
             return 0;
         }
-        long most = hostPorts.isEmpty() ? MOST : 1;
+        long most = hostPorts.isEmpty() ? MAX : 1;
         if (spec.getPlacement().getMaxReplicas() > 0 && !Mode.of(service).perNode()) {
             most = Math.min(most, spec.getPlacement().getMaxReplicas() - ofService);
         }

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * @param always full names of fields that are always set
  */
 record RandomMessages(RandomGenerator random, Set<String> never, Set<String> always) {
-    private static final int MOST_ELEMENTS = 3;
+    private static final int MAX_ELEMENTS = 3;
     private static final String LETTERS = "aZ9 =:/.,\"\\{}\u00e9\u4e16\n";
 
     /** @param full whether every field is set that can be set beside the others */
@@ -46,7 +46,7 @@ record RandomMessages(RandomGenerator random, Set<String> never, Set<String> alw
             message.setField(field, value(message, field, full));
             return;
         }
-        for (int i = 1 + random.nextInt(MOST_ELEMENTS); i > 0; i--) {
+        for (int i = 1 + random.nextInt(MAX_ELEMENTS); i > 0; i--) {
             message.addRepeatedField(field, value(message, field, full));
         }
     }

@@ -11,7 +11,7 @@ class FaultSimulationTest {
     private static final int SEEDS = 200;
 
     /** A run with fewer entries has stalled. The limit is low: with bad luck, users get nothing done in a live run. */
-    private static final int FEWEST_ENTRIES = 25;
+    private static final int MIN_ENTRIES = 25;
 
     @Test
     void invariantsHoldUnderFaultsAndHealedClustersConverge() throws InterruptedException {
@@ -25,7 +25,7 @@ class FaultSimulationTest {
                 run.failure().ifPresent(_ -> failures.add(run.report()));
             });
             assertThat(failures).as("failed seeds, with what happened last").isEmpty();
-            assertThat(entries).hasSize(SEEDS).allMatch(count -> count > FEWEST_ENTRIES);
+            assertThat(entries).hasSize(SEEDS).allMatch(count -> count > MIN_ENTRIES);
             assertThat(seen).as("what is difficult was met").containsOnlyKeys(Coverage.Seen.values());
         }
     }

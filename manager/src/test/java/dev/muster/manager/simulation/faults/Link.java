@@ -13,7 +13,7 @@ final class Link {
     private static final Duration RETRY = Duration.ofMillis(300);
 
     /** The longest silence that a connection outlives: about what keepalive allows. */
-    private static final Duration PATIENCE = Duration.ofSeconds(9);
+    private static final Duration TIMEOUT = Duration.ofSeconds(9);
 
     /** How long it takes at most to notice the end. */
     private static final Duration NOTICE = Duration.ofMillis(50);
@@ -112,7 +112,7 @@ final class Link {
                 breakUp();
             } else if (network.blocks(from, to) || network.blocks(to, from)) {
                 stalled = stalled.plus(RETRY);
-                if (stalled.compareTo(PATIENCE) > 0) {
+                if (stalled.compareTo(TIMEOUT) > 0) {
                     breakUp();
                 } else {
                     move(RETRY);

@@ -7,12 +7,12 @@ import java.util.SplittableRandom;
 
 /** Injects faults one after the other, until everything is healed. */
 final class Mishaps {
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(9);
-    private static final Duration LONGEST_OUTAGE = Duration.ofSeconds(25);
-    private static final Duration LONGEST_SUSPENSION = Duration.ofSeconds(12);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(9);
+    private static final Duration MAX_OUTAGE = Duration.ofSeconds(25);
+    private static final Duration MAX_SUSPENSION = Duration.ofSeconds(12);
 
     /** More than the delays of restarts and the bound for stops, so that both are met. */
-    private static final long LARGEST_CLOCK_ERROR_SECONDS = 90;
+    private static final long MAX_CLOCK_ERROR_SECONDS = 90;
 
     private final Timeline timeline;
     private final Network network;
@@ -38,7 +38,7 @@ final class Mishaps {
     }
 
     void begin() {
-        timeline.after(upTo(LONGEST_PAUSE), () -> {
+        timeline.after(upTo(MAX_PAUSE), () -> {
             if (!over) {
                 happen();
                 begin();
@@ -102,7 +102,7 @@ final class Mishaps {
             events.add(manager.host().name() + " is killed");
             manager.kill();
             network.died(manager.host());
-            later(LONGEST_OUTAGE, () -> {
+            later(MAX_OUTAGE, () -> {
                 if (!manager.host().up()) {
                     events.add(manager.host().name() + " starts again");
                     manager.start();
@@ -132,7 +132,7 @@ final class Mishaps {
     }
 
     private void startLater(SimulatedWorker worker) {
-        later(LONGEST_OUTAGE, () -> {
+        later(MAX_OUTAGE, () -> {
             if (!worker.host().up()) {
                 events.add(worker.nodeId() + " starts again");
                 worker.start();
@@ -144,7 +144,7 @@ final class Mishaps {
         if (host.awake()) {
             events.add(host.name() + " is suspended");
             host.suspend();
-            later(LONGEST_SUSPENSION, () -> {
+            later(MAX_SUSPENSION, () -> {
                 if (host.suspended()) {
                     events.add(host.name() + " goes on");
                     host.resume();
@@ -189,7 +189,7 @@ final class Mishaps {
     }
 
     private void healLater() {
-        later(LONGEST_OUTAGE, () -> {
+        later(MAX_OUTAGE, () -> {
             events.add("the network is repaired");
             network.heal();
         });
@@ -203,7 +203,7 @@ final class Mishaps {
 
     private void setClock() {
         var host = random.nextBoolean() ? leader().host() : anyHost();
-        long seconds = random.nextLong(-LARGEST_CLOCK_ERROR_SECONDS, LARGEST_CLOCK_ERROR_SECONDS + 1);
+        long seconds = random.nextLong(-MAX_CLOCK_ERROR_SECONDS, MAX_CLOCK_ERROR_SECONDS + 1);
         events.add("the clock of " + host.name() + " is set " + seconds + " s off");
         host.setClock(Duration.ofSeconds(seconds));
     }

@@ -31,10 +31,10 @@ import java.util.function.Consumer;
  * manager dies before it answers is not acknowledged.
  */
 final class Operator {
-    private static final Duration LONGEST_THOUGHT = Duration.ofSeconds(5);
+    private static final Duration MAX_THOUGHT = Duration.ofSeconds(5);
 
     /** After this a user tries something else, whatever became of the last attempt. */
-    private static final Duration PATIENCE = Duration.ofSeconds(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
     /** One in this many operations on a node removes it. */
     private static final int NODES_KEPT = 4;
@@ -83,7 +83,7 @@ final class Operator {
     }
 
     private void think(long turn) {
-        timeline.after(Duration.ofNanos(random.nextLong(LONGEST_THOUGHT.toNanos())), () -> {
+        timeline.after(Duration.ofNanos(random.nextLong(MAX_THOUGHT.toNanos())), () -> {
             if (!over && turn == turns) {
                 ask(turn);
             }
@@ -94,7 +94,7 @@ final class Operator {
         var manager = random.nextInt(3) > 0
                 ? managers.stream().filter(SimulatedManager::leads).findFirst().orElse(managers.getFirst())
                 : managers.get(random.nextInt(managers.size()));
-        timeline.after(PATIENCE, () -> next(turn));
+        timeline.after(TIMEOUT, () -> next(turn));
         if (!manager.host().up()) {
             think(turn);
             return;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that the checkers find the planted bugs. */
 class PlantedBugsTest {
     /** Each bug shows within this many seeds; most do in the first. */
-    private static final int MOST_SEEDS = 40;
+    private static final int MAX_SEEDS = 40;
 
     @ParameterizedTest
     @EnumSource
@@ -18,7 +18,7 @@ class PlantedBugsTest {
         try (var _ = Quiet.begin()) {
             int seed = 1;
             var run = Run.of(seed, bug);
-            while (run.failure().isEmpty() && seed < MOST_SEEDS) {
+            while (run.failure().isEmpty() && seed < MAX_SEEDS) {
                 run = Run.of(++seed, bug);
             }
             assertThat(run.failure()).as("%s in %s seeds", bug, seed).isPresent();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RaftMember {
     private static final Duration HEARTBEAT = Duration.ofMillis(400);
-    private static final Duration SHORTEST_ELECTION = Duration.ofMillis(1200);
+    private static final Duration MIN_ELECTION = Duration.ofMillis(1200);
 
     /** As large as the batches of the real log; bounds what a lagging member is sent at once. */
     private static final int MAX_ENTRIES = 200;
@@ -203,7 +203,7 @@ final class RaftMember {
 
     private void postponeElection() {
         electionNanos =
-                host.nanoTime() + SHORTEST_ELECTION.toNanos() + host.random().nextLong(SHORTEST_ELECTION.toNanos());
+                host.nanoTime() + MIN_ELECTION.toNanos() + host.random().nextLong(MIN_ELECTION.toNanos());
     }
 
     private void watchElection() {
@@ -278,7 +278,7 @@ final class RaftMember {
 
     /** A leader that no majority has heard for so long that they have another by now. */
     private boolean isCutOff() {
-        long since = host.nanoTime() - SHORTEST_ELECTION.multipliedBy(2).toNanos();
+        long since = host.nanoTime() - MIN_ELECTION.multipliedBy(2).toNanos();
         long heard = followers.values().stream()
                 .filter(follower -> follower.heardNanos >= since)
                 .count();

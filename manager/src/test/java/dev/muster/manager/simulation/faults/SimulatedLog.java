@@ -30,8 +30,8 @@ final class SimulatedLog implements RaftMember.Machine {
     /** The same values as in the real log. */
     private static final int IN_FLIGHT = 2;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration READ_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration ASK_AGAIN = Duration.ofMillis(700);
 
     private final Host host;
@@ -96,7 +96,7 @@ final class SimulatedLog implements RaftMember.Machine {
         if (plant.readsLocally()) {
             return states.current();
         }
-        var seen = host.fibers().promise(READ_PATIENCE, false);
+        var seen = host.fibers().promise(READ_TIMEOUT, false);
         ask(seen);
         if (!seen.await()) {
             throw new ReadFailedException("no majority of managers confirmed in time", new IllegalStateException());
@@ -142,7 +142,7 @@ final class SimulatedLog implements RaftMember.Machine {
             ProposalResult late = new ProposalResult.Unknown("the log did not answer in time");
             var promises = new ArrayList<Fibers.Promise<ProposalResult>>();
             for (var changeSet : changeSets) {
-                var promise = host.fibers().<ProposalResult>promise(PATIENCE, late);
+                var promise = host.fibers().<ProposalResult>promise(TIMEOUT, late);
                 promises.add(promise);
                 if (closed) {
                     promise.complete(new ProposalResult.Refused("this manager's leadership has ended"));

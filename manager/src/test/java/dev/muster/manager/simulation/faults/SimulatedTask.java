@@ -18,9 +18,9 @@ final class SimulatedTask {
     /** Runs for some seconds, then fails. */
     static final String SHAKY = "shaky";
 
-    private static final Duration LONGEST_STEP = Duration.ofMillis(900);
+    private static final Duration MAX_STEP = Duration.ofMillis(900);
     private static final Duration SHAKY_LIFE = Duration.ofSeconds(8);
-    private static final Duration LONGEST_JOB = Duration.ofSeconds(6);
+    private static final Duration MAX_JOB = Duration.ofSeconds(6);
 
     private Task task;
     private ServiceRevision revision;
@@ -99,7 +99,7 @@ final class SimulatedTask {
                     yield Optional.of(new Step(upTo(SHAKY_LIFE, random), TaskState.TASK_FAILED));
                 }
                 yield task.getDesiredState() == TaskState.TASK_COMPLETE
-                        ? Optional.of(new Step(upTo(LONGEST_JOB, random), TaskState.TASK_COMPLETE))
+                        ? Optional.of(new Step(upTo(MAX_JOB, random), TaskState.TASK_COMPLETE))
                         : Optional.empty();
             }
             default -> Optional.of(new Step(soon(random), TaskState.TASK_READY));
@@ -107,7 +107,7 @@ final class SimulatedTask {
     }
 
     private static Duration soon(SplittableRandom random) {
-        return upTo(LONGEST_STEP, random);
+        return upTo(MAX_STEP, random);
     }
 
     private static Duration upTo(Duration most, SplittableRandom random) {

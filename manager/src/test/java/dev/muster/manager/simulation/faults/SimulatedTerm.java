@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class SimulatedTerm {
     /** As in the product: how long a loop or the dispatcher waits at most before it looks at its clock again. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
     private static final Duration HEARTBEAT_WAIT = Duration.ofSeconds(1);
     private static final Duration STOPS_WAIT = Duration.ofMillis(250);
@@ -179,8 +179,8 @@ final class SimulatedTerm {
             } else {
                 var wait = driver.nextWakeup()
                         .map(at -> untilWall(at).plusMillis(1))
-                        .orElse(LONGEST_WAIT);
-                host.after(wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT, () -> run(plan));
+                        .orElse(MAX_WAIT);
+                host.after(wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT, () -> run(plan));
             }
         }
 

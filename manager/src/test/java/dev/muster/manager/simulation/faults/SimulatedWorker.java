@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedWorker {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
-    private static final Duration REGISTRATION_PATIENCE = Duration.ofSeconds(5);
-    private static final Duration CALL_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
     private static final double JITTER = 0.2;
 
     private final Host host;
@@ -68,7 +68,7 @@ final class SimulatedWorker {
         this.network = network;
         this.managers = managers;
         this.containers = containers;
-        host.afterAtMost(LONGEST_PAUSE, this::connect);
+        host.afterAtMost(MAX_PAUSE, this::connect);
     }
 
     Host host() {
@@ -127,7 +127,7 @@ final class SimulatedWorker {
         session = next;
         next.stream.register(
                 SessionRequest.newBuilder().setDescription(description).build());
-        next.endUnless(REGISTRATION_PATIENCE, () -> !next.id.isEmpty());
+        next.endUnless(REGISTRATION_TIMEOUT, () -> !next.id.isEmpty());
     }
 
     private void lost(Session ended, Optional<String> leader) {
@@ -142,7 +142,7 @@ final class SimulatedWorker {
         long nanos = pause.toNanos();
         host.after(Duration.ofNanos(nanos / 2 + host.random().nextLong(nanos / 2)), this::connect);
         var doubled = pause.multipliedBy(2);
-        pause = doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
+        pause = doubled.compareTo(MAX_PAUSE) < 0 ? doubled : MAX_PAUSE;
     }
 
     /** One registration. */
@@ -251,7 +251,7 @@ final class SimulatedWorker {
                         .toList();
                 stream.report(id, reports);
                 endUnless(
-                        CALL_PATIENCE,
+                        CALL_TIMEOUT,
                         () -> reports.stream()
                                 .noneMatch(report -> report.getStatus().equals(outbox.get(report.getTaskId()))));
             }

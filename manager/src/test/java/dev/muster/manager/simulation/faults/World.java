@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
  */
 final class World {
     private static final Duration SET_UP_BOUND = Duration.ofSeconds(60);
-    private static final Duration SHORTEST_TROUBLE = Duration.ofSeconds(60);
-    private static final Duration LONGEST_TROUBLE = Duration.ofSeconds(150);
+    private static final Duration MIN_TROUBLE = Duration.ofSeconds(60);
+    private static final Duration MAX_TROUBLE = Duration.ofSeconds(150);
 
     /**
      * How long after healing at most. Clocks that were ahead have left times in the state that are up to 90 s away; a new
@@ -138,7 +138,7 @@ final class World {
             setUp();
             mishaps.begin();
             operators.forEach(Operator::begin);
-            runFor(Duration.ofNanos(random.nextLong(SHORTEST_TROUBLE.toNanos(), LONGEST_TROUBLE.toNanos())));
+            runFor(Duration.ofNanos(random.nextLong(MIN_TROUBLE.toNanos(), MAX_TROUBLE.toNanos())));
             operators.forEach(Operator::end);
             mishaps.heal();
             converge();

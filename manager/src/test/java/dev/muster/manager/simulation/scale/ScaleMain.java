@@ -15,24 +15,24 @@ public final class ScaleMain {
     private static final int WARM_UPS = 2;
 
     /** A tenth of this still has enough services to change each once. */
-    private static final int LEAST_TASKS = 20_000;
+    private static final int MIN_TASKS = 20_000;
 
-    private static final int LEAST_NODES = 100;
+    private static final int MIN_NODES = 100;
 
-    private static final int MOST_NODES = 100_000;
+    private static final int MAX_NODES = 100_000;
 
     /** Services publish ports of their own, from 8000 on. */
-    private static final int MOST_TASKS = 2_000_000;
+    private static final int MAX_TASKS = 2_000_000;
 
     private ScaleMain() {}
 
     public static void main(String[] arguments) {
         int nodes = Integer.parseInt(arguments[0]);
         int tasks = Integer.parseInt(arguments[1]);
-        if (nodes < LEAST_NODES || nodes > MOST_NODES || tasks < LEAST_TASKS || tasks > MOST_TASKS) {
+        if (nodes < MIN_NODES || nodes > MAX_NODES || tasks < MIN_TASKS || tasks > MAX_TASKS) {
             System.err.printf(
                     "%d nodes and %d tasks cannot be measured: take %d to %d nodes and %d to %d tasks%n",
-                    nodes, tasks, LEAST_NODES, MOST_NODES, LEAST_TASKS, MOST_TASKS);
+                    nodes, tasks, MIN_NODES, MAX_NODES, MIN_TASKS, MAX_TASKS);
             System.exit(2);
         }
         try (var _ = Quiet.begin()) {

@@ -39,7 +39,7 @@ final class SteppedTerm {
     static final int BACK_AT_ONCE = 50;
 
     /** Turns until all is at rest: more means that something waits for time to pass. */
-    private static final int MOST_TURNS = 1000;
+    private static final int MAX_TURNS = 1000;
 
     private final LocalLog log;
     private final LongSupplier cpuTime;
@@ -139,7 +139,7 @@ final class SteppedTerm {
 
     private void settle() {
         for (int turns = 0; turn(); turns++) {
-            if (turns > MOST_TURNS) {
+            if (turns > MAX_TURNS) {
                 throw new IllegalStateException("the managers do not come to rest");
             }
         }

@@ -24,7 +24,7 @@ record FluentdFormat(LogTarget.Fluentd format, LogOrigin origin, RandomGenerator
     private static final int TEXT = 0xdb;
     private static final int NUMBER = 0xce;
     private static final int EVENT_TIME = 0xd700;
-    private static final int LONGEST_SHORT_TEXT = 31;
+    private static final int MAX_SHORT_TEXT = 31;
 
     @Override
     public Batch of(List<ShippedLine> lines) {
@@ -79,7 +79,7 @@ record FluentdFormat(LogTarget.Fluentd format, LogOrigin origin, RandomGenerator
 
     private static void text(ByteBuf out, String text) {
         byte[] bytes = text.getBytes(UTF_8);
-        if (bytes.length <= LONGEST_SHORT_TEXT) {
+        if (bytes.length <= MAX_SHORT_TEXT) {
             out.writeByte(SHORT_TEXT + bytes.length);
         } else {
             out.writeByte(TEXT).writeInt(bytes.length);

@@ -40,9 +40,9 @@ public final class LogDialer implements AutoCloseable {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
 
     /** Unsent data in the kernel is lost with the connection, so the limit is small. */
-    private static final long MOST_UNSENT_BYTES = 16 << 10;
+    private static final long MAX_UNSENT_BYTES = 16 << 10;
 
-    private static final int LARGEST_PEM_BYTES = 1 << 20;
+    private static final int MAX_PEM_BYTES = 1 << 20;
 
     private final SplittableGenerator random;
     private Optional<EventLoopGroup> events = Optional.empty();
@@ -111,7 +111,7 @@ public final class LogDialer implements AutoCloseable {
                 bootstrap
                         .channelFactory(() -> new EpollSocketChannel(family))
                         .option(ChannelOption.SO_KEEPALIVE, true)
-                        .option(EpollChannelOption.TCP_NOTSENT_LOWAT, MOST_UNSENT_BYTES);
+                        .option(EpollChannelOption.TCP_NOTSENT_LOWAT, MAX_UNSENT_BYTES);
             case UDP -> bootstrap.channelFactory(() -> new EpollDatagramChannel(family));
             case UNIX -> bootstrap.channel(EpollDomainSocketChannel.class);
             case UNIXGRAM -> bootstrap.channel(EpollDomainDatagramChannel.class);
@@ -138,7 +138,7 @@ public final class LogDialer implements AutoCloseable {
             throw new IOException("there is no file " + file + " on this node");
         }
         try (var in = Files.newInputStream(Path.of(file))) {
-            return in.readNBytes(LARGEST_PEM_BYTES);
+            return in.readNBytes(MAX_PEM_BYTES);
         }
     }
 

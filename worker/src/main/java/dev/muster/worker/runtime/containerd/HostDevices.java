@@ -38,7 +38,7 @@ final class HostDevices {
     private static final int TYPE = 0170000;
     private static final int CHARACTERS = 0020000;
     private static final int BLOCKS = 0060000;
-    private static final int MOST_DEPTH = 8;
+    private static final int MAX_DEPTH = 8;
 
     private HostDevices() {}
 
@@ -88,7 +88,7 @@ final class HostDevices {
                 Path inside = target.resolve(source.relativize(entry));
                 if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                     read(entry, inside, access).ifPresent(found::add);
-                } else if (depth < MOST_DEPTH && !OWN.contains(inside.toString())) {
+                } else if (depth < MAX_DEPTH && !OWN.contains(inside.toString())) {
                     addBelow(entry, inside, access, depth + 1, found);
                 }
             }

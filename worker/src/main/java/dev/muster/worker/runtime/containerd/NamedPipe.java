@@ -34,7 +34,7 @@ final class NamedPipe implements AutoCloseable {
 
     private static final int OWNER_ONLY = 0600;
     private static final int CLOSE_ATTEMPTS = 5;
-    private static final Duration CLOSE_PATIENCE = Duration.ofMillis(200);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(200);
 
     private final Path path;
     private final int limitBytes;
@@ -130,7 +130,7 @@ final class NamedPipe implements AutoCloseable {
         for (int attempt = 0; attempt < CLOSE_ATTEMPTS && reader.isAlive(); attempt++) {
             openAndCloseBothSides();
             try {
-                reader.join(CLOSE_PATIENCE);
+                reader.join(CLOSE_TIMEOUT);
             } catch (InterruptedException e) {
                 interrupted = true;
             }

@@ -15,10 +15,10 @@ public final class OciResources {
     /** Docker's period; a shorter one costs more switching, a longer one makes bursts longer. */
     private static final long CPU_PERIOD_MICROS = 100_000;
 
-    private static final long LEAST_QUOTA_MICROS = 1_000;
+    private static final long MIN_QUOTA_MICROS = 1_000;
 
     // In place of -1 for "no limit", which crun cannot write to cgroups of version 1.
-    private static final long MOST_PIDS = 1 << 22;
+    private static final long MAX_PIDS = 1 << 22;
     private static final long ENDLESS_QUOTA_MICROS = 2_000_000_000;
 
     private OciResources() {}
@@ -65,7 +65,7 @@ public final class OciResources {
             resources.set("cpu", cpu);
         }
         if (limits.getPidsLimit() != 0) {
-            resources.putObject("pids").put("limit", limits.getPidsLimit() < 0 ? MOST_PIDS : limits.getPidsLimit());
+            resources.putObject("pids").put("limit", limits.getPidsLimit() < 0 ? MAX_PIDS : limits.getPidsLimit());
         }
         if (limits.getBlkioWeight() > 0) {
             resources.putObject("blockIO").put("weight", limits.getBlkioWeight());
@@ -77,7 +77,7 @@ public final class OciResources {
         ObjectNode cpu = JsonNodeFactory.instance.objectNode();
         if (limits.getNanoCpus() > 0) {
             long quota = limits.getNanoCpus() * CPU_PERIOD_MICROS / 1_000_000_000;
-            cpu.put("quota", Math.max(quota, LEAST_QUOTA_MICROS)).put("period", CPU_PERIOD_MICROS);
+            cpu.put("quota", Math.max(quota, MIN_QUOTA_MICROS)).put("period", CPU_PERIOD_MICROS);
         } else if (limits.getCpuQuota() != 0 || limits.getCpuPeriod() > 0) {
             cpu.put("quota", limits.getCpuQuota() <= 0 ? ENDLESS_QUOTA_MICROS : limits.getCpuQuota())
                     .put("period", limits.getCpuPeriod() == 0 ? CPU_PERIOD_MICROS : limits.getCpuPeriod());

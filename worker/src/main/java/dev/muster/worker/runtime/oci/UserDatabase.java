@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public record UserDatabase(List<User> users, List<Group> groups) {
 
-    private static final long LARGEST_ID = Integer.MAX_VALUE;
+    private static final long MAX_ID = Integer.MAX_VALUE;
 
     record User(String name, long uid, long gid) {}
 
@@ -100,12 +100,12 @@ public record UserDatabase(List<User> users, List<Group> groups) {
         return new RuntimeFailure(
                 RuntimeFailure.Kind.INVALID,
                 "unable to find " + what + " " + name + ": no matching entries in the image's /etc/" + file
-                        + "; use a name that is there, or a number from 0 to " + LARGEST_ID);
+                        + "; use a name that is there, or a number from 0 to " + MAX_ID);
     }
 
     private static Optional<Long> number(String text) {
         OptionalLong parsed = isNumber(text) ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
-        return parsed.isPresent() && parsed.getAsLong() <= LARGEST_ID
+        return parsed.isPresent() && parsed.getAsLong() <= MAX_ID
                 ? Optional.of(parsed.getAsLong())
                 : Optional.empty();
     }

@@ -50,7 +50,7 @@ interface CommandContract {
             command.resize(new ExecCommand.Screen(44, 111));
             command.input().write("it\n".getBytes(StandardCharsets.UTF_8));
             assertThat(command.output().readAllBytes()).asString().isEqualTo("it\r\n44 111\r\ngot it\r\n");
-            assertThat(command.await(ContainerRuntimeContract.PATIENCE)).contains(7);
+            assertThat(command.await(ContainerRuntimeContract.TIMEOUT)).contains(7);
         }
     }
 
@@ -76,7 +76,7 @@ interface CommandContract {
                                 ExecCommand.of("sh", "-c", "echo oops >&2; head -c 300000 /dev/zero; sleep 65432 &"),
                                 false);
                 var waiting = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Optional<Integer>> exit = waiting.submit(() -> command.await(ContainerRuntimeContract.PATIENCE));
+            Future<Optional<Integer>> exit = waiting.submit(() -> command.await(ContainerRuntimeContract.TIMEOUT));
             // While nobody reads the output yet, the command has ended or waits for that.
             assertThat(command.errors().readNBytes(5)).asString().isEqualTo("oops\n");
             Future<byte[]> errors = waiting.submit(() -> command.errors().readAllBytes());
@@ -100,6 +100,6 @@ interface CommandContract {
             });
             assertThat(writer.join(Duration.ofMillis(300))).isFalse();
         }
-        assertThat(writer.join(ContainerRuntimeContract.PATIENCE)).isTrue();
+        assertThat(writer.join(ContainerRuntimeContract.TIMEOUT)).isTrue();
     }
 }

@@ -116,7 +116,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
 
     @Override
     public String output(String id, String script) throws InterruptedException {
-        ExecResult result = runtime.exec(id, ExecPlan.of(List.of("sh", "-c", script), PATIENCE));
+        ExecResult result = runtime.exec(id, ExecPlan.of(List.of("sh", "-c", script), TIMEOUT));
         return result.output().strip();
     }
 
@@ -163,7 +163,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
                 List.of());
         runtime.create(plan);
         runtime.start(plan.id());
-        ContainerExit exit = runtime.await(plan.id(), PATIENCE).orElseThrow();
+        ContainerExit exit = runtime.await(plan.id(), TIMEOUT).orElseThrow();
         assertThat(exit.oomKilled()).isTrue();
         assertThat(exit.exitCode()).isNotZero();
     }
@@ -173,7 +173,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
         String id = started(ContainerSpec.newBuilder().setUser("app").build());
         assertThat(output(id, "id")).isEqualTo("uid=1000(app) gid=1000(app) groups=1000(app),2000(extra)");
         assertThat(output(id, "echo $HOME $HOSTNAME $(hostname)")).isEqualTo("/home/app box box");
-        ExecPlan other = new ExecPlan(List.of("id", "-u"), List.of(), Optional.of("root"), PATIENCE, 100);
+        ExecPlan other = new ExecPlan(List.of("id", "-u"), List.of(), Optional.of("root"), TIMEOUT, 100);
         assertThat(runtime.exec(id, other)).isEqualTo(new ExecResult.Ended(0, "0\n"));
         String root = started(ContainerSpec.getDefaultInstance());
         assertThat(output(root, "grep -e CapEff -e CapBnd /proc/self/status"))
@@ -237,7 +237,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<ExecResult>> hanging = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
-                hanging.add(threads.submit(() -> runtime.exec(id, ExecPlan.of(List.of("sleep", "99"), PATIENCE))));
+                hanging.add(threads.submit(() -> runtime.exec(id, ExecPlan.of(List.of("sleep", "99"), TIMEOUT))));
             }
             while (!output(id, "pidof sleep | wc -w").equals("13")) {
                 assertThat(hanging).noneMatch(Future::isDone);
@@ -321,7 +321,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
     @Test
     void keepsStandardInputOpenThoughNobodyIsAttached() throws InterruptedException {
         String closed = started(reader().build());
-        assertThat(runtime.await(closed, PATIENCE).orElseThrow().exitCode())
+        assertThat(runtime.await(closed, TIMEOUT).orElseThrow().exitCode())
                 .as("without it, reading ends at once")
                 .isEqualTo(1);
         String id = started(reader().setOpenStdin(true).setUser("app").build());
@@ -329,7 +329,7 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
         assertThat(output(id, "echo 3 >/proc/1/fd/0"))
                 .as("a writer that leaves does not end it")
                 .isEmpty();
-        assertThat(runtime.await(id, PATIENCE).orElseThrow().exitCode()).isEqualTo(23);
+        assertThat(runtime.await(id, TIMEOUT).orElseThrow().exitCode()).isEqualTo(23);
         runtime.delete(id);
         String terminal = started(ContainerSpec.newBuilder()
                 .addArgs("sh")
@@ -395,6 +395,6 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
         assertThat(runtime.find(id).orElseThrow().pid()).isEqualTo(pid);
         assertThat(Files.readString(containerd.config().pidFile())).doesNotStartWith(daemon + " ");
         runtime.kill(id, 9, false);
-        assertThat(runtime.await(id, PATIENCE).orElseThrow().exitCode()).isEqualTo(137);
+        assertThat(runtime.await(id, TIMEOUT).orElseThrow().exitCode()).isEqualTo(137);
     }
 }
