@@ -1,5 +1,5 @@
-@import dev.muster.manager.dashboard.view.UseView
-@param UseView.Chart chart
+@import dev.muster.manager.dashboard.view.UsageCharts
+@param UsageCharts.Chart chart
 <figure>
   <figcaption>${chart.title()} <b>${chart.now()}</b>@if(!chart.limitSays().isEmpty()) <span class="soft">${chart.limitSays()}</span>@endif <span class="soft">${chart.top()}</span></figcaption>
   <svg class="chart" viewBox="0 0 450 80" preserveAspectRatio="none" role="img" aria-label="${chart.title()} of each task in the last 15 minutes, ${chart.now()} at most now">

@@ -1,5 +1,5 @@
-@import dev.muster.manager.dashboard.Porch
-@param Porch porch
+@import dev.muster.manager.dashboard.PlaceholderPage
+@param PlaceholderPage porch
 @param String style
 @param String path
 @param String seconds

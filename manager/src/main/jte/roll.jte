@@ -1,5 +1,5 @@
-@import dev.muster.manager.dashboard.view.Roll
-@param Roll roll
+@import dev.muster.manager.dashboard.view.TaskGrid
+@param TaskGrid roll
 <table class="roll">
   <colgroup><col class="name"><col class="sum"><col span="${roll.columns().size() + 1}"></colgroup>
   <thead><tr><th><span class="vh">Service</span></th><td></td>

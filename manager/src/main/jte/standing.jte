@@ -1,5 +1,5 @@
-@import dev.muster.manager.dashboard.view.Standing
-@param Standing standing
+@import dev.muster.manager.dashboard.view.Freshness
+@param Freshness standing
 <aside class="standing" id="standing" data-closed="${standing.closed()}" aria-label="Managers" hidden="${standing.sentence().isEmpty()}">
   <i class="m ${standing.mark().css()}"></i>
   <div>

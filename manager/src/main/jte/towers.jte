@@ -1,5 +1,5 @@
-@import dev.muster.manager.dashboard.view.Towers
-@param Towers towers
+@import dev.muster.manager.dashboard.view.NodeColumns
+@param NodeColumns towers
 <div class="zones" id="towers" data-names="${String.join(" ", towers.names())}">
 @for(var zone : towers.zones())
 <section class="zone">

@@ -23,8 +23,8 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.trust.OutsideAuthority;
-import dev.muster.node.docker.DockerFrame;
+import dev.muster.manager.trust.ExternalAuthority;
+import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ final class MemoryCluster {
         var router = new Router(HttpAccess.ofRoot());
         new ClusterRoutes(() -> control, NodeNetworks.NONE, () -> NOW).addTo(router);
         new EventRoutes(new EventFeed(Optional::empty, () -> NOW), () -> AFTER_ALL).addTo(router);
-        api = new DockerFrame(router, "1");
+        api = new VersionNegotiation(router, "1");
     }
 
     private static Control control(ClusterStates states) {
@@ -60,7 +60,7 @@ final class MemoryCluster {
                 _ -> {
                     throw ControlFailure.unavailable("there are no containers");
                 },
-                OutsideAuthority.NONE,
+                ExternalAuthority.NONE,
                 () -> NOW,
                 new Random(7),
                 new SecureRandom());

@@ -2,8 +2,8 @@ package dev.muster.net;
 
 import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.ForwardTable.Version;
+import dev.muster.net.link.HostIpv6;
 import dev.muster.net.link.HostLinks;
-import dev.muster.net.link.HostTwins;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.Sysctl;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class Forwarding implements AutoCloseable {
         }
         switch (version) {
             case V4 -> host.run(() -> Sysctl.write(setting(version), 1));
-            case V6 -> new HostTwins(host, links.socket()).forward();
+            case V6 -> new HostIpv6(host, links.socket()).forward();
         }
     }
 

@@ -6,7 +6,7 @@ import dev.muster.net.link.EchoSocket;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.OverlayBridge;
-import dev.muster.net.plan.Hearing;
+import dev.muster.net.plan.HostLiveness;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.NetworkTables;
@@ -108,7 +108,7 @@ final class HostProbes implements AutoCloseable {
     }
 
     private void run(EchoSocket socket) {
-        var hearing = new Hearing();
+        var hearing = new HostLiveness();
         var unanswered = new HashSet<Ipv4>();
         try (socket) {
             while (!closed) {

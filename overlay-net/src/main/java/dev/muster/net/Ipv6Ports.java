@@ -3,8 +3,8 @@ package dev.muster.net;
 import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.HostTable;
 import dev.muster.net.lb.NftablesException;
+import dev.muster.net.link.HostIpv6;
 import dev.muster.net.link.HostLinks;
-import dev.muster.net.link.HostTwins;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.InterfaceAddress;
@@ -25,7 +25,7 @@ final class Ipv6Ports implements AutoCloseable {
 
     private final OverlayConfig config;
     private final HostLinks links;
-    private final HostTwins twins;
+    private final HostIpv6 twins;
     private final Forwarding forwarding;
     private final PortFlows flows;
     private @Nullable HostTable table;
@@ -44,7 +44,7 @@ final class Ipv6Ports implements AutoCloseable {
         this.forwarding = forwarding;
         this.config = config;
         this.links = links;
-        this.twins = new HostTwins(host, links.socket());
+        this.twins = new HostIpv6(host, links.socket());
         this.flows = new PortFlows(host, links, true);
     }
 

@@ -198,7 +198,7 @@ final class LocalNetworks implements AutoCloseable {
                 .collect(Collectors.toSet());
         for (var id : LocalNetwork.pinned(pins)) {
             if (!desired.containsKey(id) && !inUse.contains(id)) {
-                Refusals.attempt(problems, Part.of("removing network " + id), () -> destroy(id));
+                KernelErrors.attempt(problems, Part.of("removing network " + id), () -> destroy(id));
             }
         }
     }
@@ -212,9 +212,9 @@ final class LocalNetworks implements AutoCloseable {
     }
 
     /** The periodic checks. Each one repairs its part. */
-    List<Caretaker.Duty> duties() {
+    List<RepairLoop.Duty> duties() {
         return networks.entrySet().stream()
-                .map(entry -> new Caretaker.Duty(
+                .map(entry -> new RepairLoop.Duty(
                         Part.ofNetwork(entry.getValue().tables()),
                         // It may have been removed meanwhile.
                         () -> get(entry.getKey())

@@ -1,8 +1,8 @@
 package dev.muster.net;
 
-import static dev.muster.net.Refusals.attempt;
-import static dev.muster.net.Refusals.tolerate;
-import static dev.muster.net.Refusals.translated;
+import static dev.muster.net.KernelErrors.attempt;
+import static dev.muster.net.KernelErrors.tolerate;
+import static dev.muster.net.KernelErrors.translated;
 
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
@@ -38,7 +38,7 @@ public final class Overlay implements AutoCloseable {
     private static final int MAX_NAMED_HOSTS = 100;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Losses losses = new Losses();
+    private final LostSandboxes losses = new LostSandboxes();
     private final Problems problems = new Problems();
     private final NetworkNamespace hostNamespace;
     private final HostSide host;
@@ -47,7 +47,7 @@ public final class Overlay implements AutoCloseable {
     private final Sandboxes sandboxes;
     private final SandboxListeners listeners;
     private final DnsServer dns;
-    private final Caretaker caretaker;
+    private final RepairLoop caretaker;
     private final HostProbes probes;
     private OverlayTables told = OverlayTables.EMPTY;
     private boolean programmed;
@@ -69,7 +69,7 @@ public final class Overlay implements AutoCloseable {
         this.networks = new LocalNetworks(config, pins, host, tunnels);
         this.listeners = new SandboxListeners(pins);
         var resolvers = new HostResolvers(config.resolvConf());
-        this.caretaker = new Caretaker(lock, nanoClock, this::round, problems);
+        this.caretaker = new RepairLoop(lock, nanoClock, this::round, problems);
         this.probes = new HostProbes(hostNamespace, host.links().ingressLink(), this::hostsChanged);
         this.dns = DnsServer.start(hostNamespace, nanoClock, random, resolvers::servers);
         this.sandboxes = new Sandboxes(config, host, networks, resolvers, dns, losses);
@@ -181,19 +181,17 @@ public final class Overlay implements AutoCloseable {
     public NodeNetwork describe() {
         return tunnels.describe().toBuilder()
                 .mergeFrom(host.describe())
-                .addAllSilentHosts(probes.silent().stream()
-                        .sorted()
-                        .limit(MAX_NAMED_HOSTS)
-                        .toList())
+                .addAllSilentHosts(
+                        probes.silent().stream().sorted().limit(MAX_NAMED_HOSTS).toList())
                 .build();
     }
 
     /** The duties of the next round. They include another attempt at the tables, if the last one was incomplete. */
-    private List<Caretaker.Duty> round() {
+    private List<RepairLoop.Duty> round() {
         var duties = duties();
         if (programmed
                 && !(sandboxes.welcomed() && problems.of(Problems.Source.TABLES).isEmpty())) {
-            duties.add(new Caretaker.Duty(Part.ofHost("networks"), () -> {
+            duties.add(new RepairLoop.Duty(Part.ofHost("networks"), () -> {
                 enforce();
                 return false;
             }));
@@ -202,18 +200,18 @@ public final class Overlay implements AutoCloseable {
     }
 
     /** The periodic checks. Each one repairs its part. */
-    private List<Caretaker.Duty> duties() {
+    private List<RepairLoop.Duty> duties() {
         var duties = new ArrayList<>(networks.duties());
-        duties.add(new Caretaker.Duty(
+        duties.add(new RepairLoop.Duty(
                 Part.ofHost("the host's links and rules"), () -> host.mend(sandboxes.egressAddresses())));
-        duties.add(new Caretaker.Duty(Part.of("host-mode ports for this node's containers"), () -> {
+        duties.add(new RepairLoop.Duty(Part.of("host-mode ports for this node's containers"), () -> {
             host.mendHairpins();
             return false;
         }));
-        duties.add(new Caretaker.Duty(LocalNetworks.encryption(networks.tables()), tunnels::mend));
+        duties.add(new RepairLoop.Duty(LocalNetworks.encryption(networks.tables()), tunnels::mend));
         duties.addAll(sandboxes.duties());
-        duties.add(new Caretaker.Duty(Part.of("ports over IPv6"), this::mendIpv6));
-        duties.add(new Caretaker.Duty(Part.of("leftovers"), () -> {
+        duties.add(new RepairLoop.Duty(Part.of("ports over IPv6"), this::mendIpv6));
+        duties.add(new RepairLoop.Duty(Part.of("leftovers"), () -> {
             networks.sweep();
             host.sweep(sandboxes.egressAddresses());
             return false;

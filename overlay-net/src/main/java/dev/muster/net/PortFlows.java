@@ -4,9 +4,9 @@ import dev.muster.api.PortProtocol;
 import dev.muster.net.link.Connections;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
-import dev.muster.net.plan.Ipv6Twin;
 import dev.muster.net.plan.PublishedPort;
 import dev.muster.net.plan.Slots;
 import dev.muster.net.plan.UdpTargets;
@@ -71,7 +71,7 @@ final class PortFlows {
             var octets = end.getAddress().getAddress();
             return octets.length == 4
                     ? Optional.of(Ipv4.of(octets))
-                    : Ipv6Twin.of(octets).map(Ipv6Twin::address);
+                    : DerivedIpv6.of(octets).map(DerivedIpv6::address);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.muster.net;
 
-import static dev.muster.net.Refusals.translated;
+import static dev.muster.net.KernelErrors.translated;
 
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;

@@ -1,7 +1,7 @@
 package dev.muster.net;
 
-import static dev.muster.net.Refusals.attempt;
-import static dev.muster.net.Refusals.tolerate;
+import static dev.muster.net.KernelErrors.attempt;
+import static dev.muster.net.KernelErrors.tolerate;
 
 import dev.muster.api.NodeProblem;
 import dev.muster.net.dns.DnsServer;
@@ -30,7 +30,7 @@ final class Sandboxes {
     private final SandboxBuilder builder;
     private final HostResolvers resolvers;
     private final DnsServer dns;
-    private final Losses losses;
+    private final LostSandboxes losses;
     private final SortedMap<String, SandboxRecord> sandboxes = new TreeMap<>();
 
     /** Sandboxes that an earlier daemon created, until their tables are rewritten. */
@@ -48,7 +48,7 @@ final class Sandboxes {
             LocalNetworks networks,
             HostResolvers resolvers,
             DnsServer dns,
-            Losses losses) {
+            LostSandboxes losses) {
         this.pins = new NamespacePins(Overlay.pins(config));
         this.records = new SandboxRecords(config.runDir());
         this.host = host;
@@ -87,7 +87,7 @@ final class Sandboxes {
 
     private void forget(String id) {
         records.remove(id);
-        losses.add(id, Losses.GONE);
+        losses.add(id, LostSandboxes.GONE);
     }
 
     Collection<SandboxRecord> all() {
@@ -143,11 +143,11 @@ final class Sandboxes {
         tolerate("IPv6 for container " + record.spec().id(), () -> builder.answerIpv6(record));
     }
 
-    List<Caretaker.Duty> duties() {
-        var duties = new ArrayList<Caretaker.Duty>();
+    List<RepairLoop.Duty> duties() {
+        var duties = new ArrayList<RepairLoop.Duty>();
         for (var record : reachable()) {
             var id = record.spec().id();
-            duties.add(new Caretaker.Duty(
+            duties.add(new RepairLoop.Duty(
                     part(record), () -> mend(record), why -> losses.add(id, "its network cannot be mended: " + why)));
         }
         return duties;

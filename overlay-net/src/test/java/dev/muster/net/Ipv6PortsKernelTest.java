@@ -7,8 +7,8 @@ import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
-import dev.muster.net.plan.Ipv6Twin;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -96,7 +96,7 @@ final class Ipv6PortsKernelTest {
     void containersBeginNoConnections() {
         cluster.traffic.serveTcp(cluster.hosts.get("a"), 22, "host");
         assertThat(Lab.shell(web1, "! bash -c ': </dev/tcp/" + A + "/22'")).contains("unreachable");
-        assertThat(Traffic.ask(web1, new Ipv6Twin(Ipv4.parse("10.0.0.2")).toString(), 22))
+        assertThat(Traffic.ask(web1, new DerivedIpv6(Ipv4.parse("10.0.0.2")).toString(), 22))
                 .doesNotStartWith("host");
     }
 }

@@ -38,7 +38,7 @@ public final class HttpProtocol {
      *
      * @param patience the timeouts for a client on a network; empty for root on a unix socket, who has no timeouts
      */
-    public void speak(Channel channel, Optional<Patience> patience) {
+    public void speak(Channel channel, Optional<ClientTimeouts> patience) {
         var timer = patience.map(times -> new RequestTimer(channel, times));
         timer.ifPresent(channel.pipeline()::addLast);
         int headerBytes = patience.isPresent() ? MAX_REMOTE_HEADERS_BYTES : MAX_HEADERS_BYTES;

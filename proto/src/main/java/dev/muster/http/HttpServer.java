@@ -40,14 +40,14 @@ import java.util.function.Supplier;
  * thread. Listeners for different groups of users are separate servers, so that one cannot delay the other.
  *
  * <p>A unix socket is for root only (mode 0600, set before anyone can connect), and its clients may do everything.
- * Connections from a network are limited in number ({@link Visitors}), and are closed if they send no request.
+ * Connections from a network are limited in number ({@link ConnectionLimits}), and are closed if they send no request.
  */
 public final class HttpServer implements AutoCloseable {
-    private final EventLoopGroup events = new MultiThreadIoEventLoopGroup(1, LastingEpoll.factory());
+    private final EventLoopGroup events = new MultiThreadIoEventLoopGroup(1, PersistentEpoll.factory());
     private final ExecutorService handlers = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("http-", 0).factory());
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final Visitors visitors = new Visitors();
+    private final ConnectionLimits visitors = new ConnectionLimits();
     private final HttpProtocol protocol;
 
     public HttpServer(Handler root) {
@@ -129,7 +129,7 @@ public final class HttpServer implements AutoCloseable {
             return (InetSocketAddress) bind(HttpServer::ipv4Listener, address, channel -> {
                         if (welcome(channel, proxies)) {
                             first.accept(channel);
-                            serve(channel, Optional.of(Patience.USUAL));
+                            serve(channel, Optional.of(ClientTimeouts.USUAL));
                         } else {
                             Connection.unattended(channel.close());
                         }
@@ -157,7 +157,7 @@ public final class HttpServer implements AutoCloseable {
         return entered;
     }
 
-    private void serve(Channel channel, Optional<Patience> patience) {
+    private void serve(Channel channel, Optional<ClientTimeouts> patience) {
         protocol.speak(channel, patience);
         connections.add(channel);
     }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestTimer extends ChannelInboundHandlerAdapter {
     private final Channel channel;
-    private final Patience patience;
+    private final ClientTimeouts patience;
     private @Nullable Future<?> closing;
     private boolean idle;
 
-    RequestTimer(Channel channel, Patience patience) {
+    RequestTimer(Channel channel, ClientTimeouts patience) {
         this.channel = channel;
         this.patience = patience;
     }

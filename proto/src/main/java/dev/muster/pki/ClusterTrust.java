@@ -19,9 +19,9 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     private final Supplier<NodeIdentity> own;
     private final InstantSource clock;
     private final Optional<NodeRole> required;
-    private final Barred barred;
+    private final RevokedNodes barred;
 
-    ClusterTrust(Supplier<NodeIdentity> own, InstantSource clock, Optional<NodeRole> required, Barred barred) {
+    ClusterTrust(Supplier<NodeIdentity> own, InstantSource clock, Optional<NodeRole> required, RevokedNodes barred) {
         this.own = own;
         this.clock = clock;
         this.required = required;

@@ -48,12 +48,12 @@ public final class TlsContexts {
 
     /** Trusts clients that are nodes of the cluster, and servers that are managers of it. */
     public X509ExtendedTrustManager trustManager() {
-        return new ClusterTrust(key::identity, clock, Optional.empty(), Barred.NONE);
+        return new ClusterTrust(key::identity, clock, Optional.empty(), RevokedNodes.NONE);
     }
 
     /** Trusts managers of the cluster only: for Raft. */
     public X509ExtendedTrustManager managersOnly() {
-        return managersOnly(Barred.NONE);
+        return managersOnly(RevokedNodes.NONE);
     }
 
     /**
@@ -61,7 +61,7 @@ public final class TlsContexts {
      *
      * @param barred called at each handshake
      */
-    public X509ExtendedTrustManager managersOnly(Barred barred) {
+    public X509ExtendedTrustManager managersOnly(RevokedNodes barred) {
         return new ClusterTrust(key::identity, clock, Optional.of(NodeRole.ROLE_MANAGER), barred);
     }
 

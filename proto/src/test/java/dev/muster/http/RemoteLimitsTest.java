@@ -20,7 +20,8 @@ class RemoteLimitsTest {
 
     @BeforeEach
     void connect() throws Exception {
-        new HttpProtocol(exchange -> exchange.respond(204), requests::add).speak(channel, Optional.of(Patience.USUAL));
+        new HttpProtocol(exchange -> exchange.respond(204), requests::add)
+                .speak(channel, Optional.of(ClientTimeouts.USUAL));
         channel.register();
         channel.freezeTime();
     }

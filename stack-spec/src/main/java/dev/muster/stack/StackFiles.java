@@ -12,9 +12,9 @@ import dev.muster.stack.document.Value;
 import dev.muster.stack.document.YamlWriter;
 import dev.muster.stack.interpolate.Interpolation;
 import dev.muster.stack.load.FileReader;
+import dev.muster.stack.load.LoadContext;
 import dev.muster.stack.load.StackLoader;
 import dev.muster.stack.load.StackOptions;
-import dev.muster.stack.load.Surroundings;
 import dev.muster.stack.load.Variables;
 import dev.muster.stack.schema.KeyOrder;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ public record StackFiles(
 
     /** The specs of the stack with this name. */
     public StackResult specs(String stack) {
-        Surroundings surroundings = surroundings();
+        LoadContext surroundings = surroundings();
         Optional<Value.Mapping> merged = load(surroundings, true);
         Optional<StackSpec> specs = merged.map(new StackConverter(stack, surroundings)::convert);
         checkEncoding(surroundings);
@@ -81,7 +81,7 @@ public record StackFiles(
      * refuse.
      */
     public StackResult config(boolean interpolate) {
-        Surroundings surroundings = surroundings();
+        LoadContext surroundings = surroundings();
         Optional<Value.Mapping> merged = load(surroundings, interpolate);
         if (merged.isEmpty()) {
             return new StackResult.Invalid(surroundings.problems().all());
@@ -96,7 +96,7 @@ public record StackFiles(
                             .add(text.at() + ": the output has a single $ here, and a deployment of it would fill in"
                                     + " a variable: write $$ there, or use --skip-interpolation"));
             // Drop the conversion's warnings: keys that a deployment ignores are still in the printed text.
-            var deployment = new Surroundings(
+            var deployment = new LoadContext(
                     directory,
                     surroundings.variables(),
                     options.dialect(),
@@ -114,7 +114,7 @@ public record StackFiles(
     }
 
     /** Refuses the variables in use whose bytes were not text. Such bytes arrive as lone surrogates. */
-    private void checkEncoding(Surroundings surroundings) {
+    private void checkEncoding(LoadContext surroundings) {
         for (String name : new TreeSet<>(surroundings.variables().names())) {
             if (!StandardCharsets.UTF_8.newEncoder().canEncode(environment.getOrDefault(name, ""))) {
                 surroundings
@@ -127,8 +127,8 @@ public record StackFiles(
         }
     }
 
-    private Surroundings surroundings() {
-        var surroundings = new Surroundings(
+    private LoadContext surroundings() {
+        var surroundings = new LoadContext(
                 directory, Variables.of(environment), options.dialect(), files, new Problems(), new ArrayList<>());
         Variables own = surroundings.variables();
         if (!options.envFiles().isEmpty()) {
@@ -139,7 +139,7 @@ public record StackFiles(
                 : surroundings;
     }
 
-    private Optional<Value.Mapping> load(Surroundings surroundings, boolean interpolate) {
+    private Optional<Value.Mapping> load(LoadContext surroundings, boolean interpolate) {
         Optional<Value.Mapping> merged = new StackLoader(surroundings, interpolate).load(sources, options.profiles());
         if (options.envFiles().isEmpty()) {
             sayWhatDotEnvSets(surroundings);
@@ -151,7 +151,7 @@ public record StackFiles(
      * Warns about variables that .env sets: Docker's {@code stack deploy} does not read that file, and a stack may rely
      * on that.
      */
-    private void sayWhatDotEnvSets(Surroundings surroundings) {
+    private void sayWhatDotEnvSets(LoadContext surroundings) {
         String path = Path.of(directory, ".env").toString();
         List<String> read = surroundings.variables().ofFiles();
         if (!read.isEmpty()) {
@@ -171,7 +171,7 @@ public record StackFiles(
     }
 
     /** The files of secrets are often only on the host that deploys the stack: a missing file gets a warning here. */
-    private FileReader contents(Surroundings surroundings) {
+    private FileReader contents(LoadContext surroundings) {
         return (path, most) -> {
             try {
                 return files.read(path, most);

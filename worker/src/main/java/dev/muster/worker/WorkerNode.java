@@ -26,8 +26,8 @@ import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.UserImages;
 import dev.muster.worker.log.ContainerLogs;
-import dev.muster.worker.metrics.ContainerFigures;
-import dev.muster.worker.metrics.DeviceFigures;
+import dev.muster.worker.metrics.ContainerMetrics;
+import dev.muster.worker.metrics.DeviceMetrics;
 import dev.muster.worker.metrics.WrittenBytes;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -39,8 +39,8 @@ import dev.muster.worker.runtime.containerd.SnapshotSizes;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.OverlayNetwork;
 import dev.muster.worker.task.SandboxNetwork;
+import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskNetworks;
-import dev.muster.worker.task.TaskRoster;
 import dev.muster.worker.usage.HostUsage;
 import dev.muster.worker.volume.NodeVolumes;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -237,7 +237,7 @@ public final class WorkerNode implements AutoCloseable {
         return agent.managers();
     }
 
-    public synchronized TaskRoster roster() {
+    public synchronized TaskControllers roster() {
         return agent.roster();
     }
 
@@ -328,9 +328,9 @@ public final class WorkerNode implements AutoCloseable {
      * @param devices this host's devices
      * @param labels the container labels to report in addition to swarm's own
      */
-    public ContainerFigures containerFigures(DeviceFigures devices, List<String> labels) {
+    public ContainerMetrics containerMetrics(DeviceMetrics devices, List<String> labels) {
         var written = new WrittenBytes(id -> new SnapshotSizes(client).bytes(id), sources.nanoTime());
-        return new ContainerFigures(
+        return new ContainerMetrics(
                 services.runtime(), written, devices, Path.of("/sys/fs/cgroup"), sources.clock(), labels);
     }
 

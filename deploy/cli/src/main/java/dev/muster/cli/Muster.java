@@ -11,8 +11,8 @@ import dev.muster.cli.console.Console;
 import dev.muster.cli.container.ContainerCommands;
 import dev.muster.cli.container.InspectCommand;
 import dev.muster.cli.container.StandaloneCommands;
-import dev.muster.cli.context.Choice;
 import dev.muster.cli.context.ContextCommands;
+import dev.muster.cli.context.DaemonChoice;
 import dev.muster.cli.exec.ExecCommand;
 import dev.muster.cli.image.ImageCommands;
 import dev.muster.cli.network.NetworkCommands;
@@ -95,7 +95,7 @@ public final class Muster {
         commands.put("wait", ContainerCommands::await);
         commands.putAll(ImageCommands.shortForms());
         commands.putAll(StandaloneCommands.shortForms());
-        return new CommandTree(groups, commands, Choice::address);
+        return new CommandTree(groups, commands, DaemonChoice::address);
     }
 
     public static int run(List<String> line, Console console) {
@@ -107,7 +107,7 @@ public final class Muster {
 
     private static int complete(List<String> words, Console console) {
         Daemon daemon = new Daemon(
-                () -> Choice.address(Completions.global(words), console), console.nanos(), COMPLETION_TIMEOUT);
+                () -> DaemonChoice.address(Completions.global(words), console), console.nanos(), COMPLETION_TIMEOUT);
         new Completions(commands(), daemon, () -> ContextCommands.names(console))
                 .complete(words)
                 .forEach(console::print);

@@ -36,9 +36,10 @@ public final class MusterdMain {
     private static final System.Logger LOG;
 
     static {
-        // Must be set before the first logger exists. Not in a method of LastingLog: its superclass would read the
+        // Must be set before the first logger exists. Not in a method of ShutdownLogManager: its superclass would read
+        // the
         // property first.
-        System.setProperty("java.util.logging.manager", LastingLog.class.getName());
+        System.setProperty("java.util.logging.manager", ShutdownLogManager.class.getName());
         LOG = System.getLogger(MusterdMain.class.getName());
     }
 

@@ -28,7 +28,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     private final Supplier<ClusterState> state;
 
     /** The open streams. Unary calls are not tracked: they get their one answer, or none. */
-    private final Set<StandingCall<?, ?>> standing = ConcurrentHashMap.newKeySet();
+    private final Set<CancellableCall<?, ?>> standing = ConcurrentHashMap.newKeySet();
 
     public AccessInterceptor(String clusterId, Supplier<ClusterState> state) {
         this.clusterId = clusterId;
@@ -42,7 +42,7 @@ public final class AccessInterceptor implements ServerInterceptor {
         if (call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY) {
             return letThrough(call, caller, headers, next).orElseGet(AccessInterceptor::deaf);
         }
-        var stream = new StandingCall<>(call, caller.identity());
+        var stream = new CancellableCall<>(call, caller.identity());
         var service = letThrough(stream, caller, headers, next);
         if (service.isEmpty()) {
             return deaf();
@@ -72,7 +72,7 @@ public final class AccessInterceptor implements ServerInterceptor {
         standing.forEach(this::cutIfRefused);
     }
 
-    private void cutIfRefused(StandingCall<?, ?> stream) {
+    private void cutIfRefused(CancellableCall<?, ?> stream) {
         refusal(stream.method(), stream.caller()).ifPresent(stream::cut);
     }
 

@@ -11,8 +11,8 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
 import dev.muster.manager.access.AuditedRoute.Recorded;
 import dev.muster.manager.control.Audit;
-import dev.muster.manager.write.Acting;
 import dev.muster.manager.write.AuditLog;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -184,7 +184,7 @@ public final class CallAudit {
             AuditLog.write(entry);
             return;
         }
-        writers.execute(() -> Acting.as(entry.getActor(), () -> {
+        writers.execute(() -> CurrentActor.as(entry.getActor(), () -> {
             try {
                 log.get().note(entry);
             } catch (RpcFailure _) {

@@ -7,7 +7,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
 import dev.muster.manager.access.AccessRules.Rule;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +95,7 @@ public final class HttpAccess implements Access {
     }
 
     private void run(String route, Exchange exchange, Handler handler) throws IOException {
-        Acting.as(CallAudit.actor(exchange.caller()), () -> {
+        CurrentActor.as(CallAudit.actor(exchange.caller()), () -> {
             if (audit.isPresent()) {
                 audit.get().run(route, exchange, handler);
             } else {

@@ -3,7 +3,7 @@
  * and for users. {@link dev.muster.manager.access.AccessInterceptor} checks every call between nodes against it,
  * {@link dev.muster.manager.access.HttpAccess} every request of a user, and
  * {@link dev.muster.manager.access.AccessWatch} ends open streams whose caller has lost the permission.
- * {@link dev.muster.manager.access.StrangerLimits} limits callers that have no certificate yet.
+ * {@link dev.muster.manager.access.AnonymousLimits} limits callers that have no certificate yet.
  * {@link dev.muster.manager.access.CallAudit} records refusals, and the calls that change nothing in the state.
  *
  * <p>May depend on {@code state}, {@code write}, the audit log of {@code control}, {@code dev.muster.api},

@@ -8,14 +8,14 @@ import dev.muster.manager.ca.RootRotationLoop;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.loop.LeaderTerm;
-import dev.muster.manager.membership.DataKeyDuty;
+import dev.muster.manager.membership.DataKeyRotator;
 import dev.muster.manager.membership.DataKeys;
 import dev.muster.manager.membership.EpochWatch;
-import dev.muster.manager.membership.FeatureLevelDuty;
-import dev.muster.manager.membership.KeyCourier;
+import dev.muster.manager.membership.FeatureLevelRaiser;
+import dev.muster.manager.membership.FullDiskHandover;
+import dev.muster.manager.membership.KeySender;
 import dev.muster.manager.membership.ManagerProbe;
-import dev.muster.manager.membership.MembershipDuty;
-import dev.muster.manager.membership.RoomDuty;
+import dev.muster.manager.membership.MembershipUpdater;
 import dev.muster.manager.metrics.TaskWatch;
 import dev.muster.manager.metrics.TimedLoop;
 import dev.muster.manager.orchestrator.Orchestrators;
@@ -65,11 +65,11 @@ final class LeaderWork {
         var clock = around.sources().clock();
         var loops = around.loops();
         var nodeId = tls.identity().nodeId();
-        new MembershipDuty(
+        new MembershipUpdater(
                         term,
                         members,
                         new ManagerProbe(tls),
-                        new DataKeyDuty(term, members, dataKeys, new KeyCourier(tls, loops), clock),
+                        new DataKeyRotator(term, members, dataKeys, new KeySender(tls, loops), clock),
                         nodeId,
                         config.advertise(),
                         config.raftAdvertise(),
@@ -77,8 +77,8 @@ final class LeaderWork {
                         around.sources().nanoTime())
                 .begin();
         new EpochWatch(term, members, tls, loops, () -> around.failed().accept(new ManagerSuperseded())).begin();
-        new RoomDuty(term, members, members, tls, loops).begin();
-        new FeatureLevelDuty(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
+        new FullDiskHandover(term, members, members, tls, loops).begin();
+        new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
         dispatcher.begin(term);
         logs.begin(term);
         firstTerm.begun();

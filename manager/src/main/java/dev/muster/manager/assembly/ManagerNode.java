@@ -22,14 +22,14 @@ import dev.muster.manager.logs.LogBrokerEndpoint;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.loop.LeaderTerms;
 import dev.muster.manager.membership.MembershipEndpoint;
-import dev.muster.manager.metrics.ServiceFigures;
+import dev.muster.manager.metrics.ServiceMetrics;
 import dev.muster.manager.metrics.TaskWatch;
-import dev.muster.manager.peer.Absence;
 import dev.muster.manager.peer.LeaderExecs;
 import dev.muster.manager.peer.LeaderLink;
 import dev.muster.manager.peer.LeaderLogs;
 import dev.muster.manager.peer.LeaderProposer;
 import dev.muster.manager.peer.LinearizableReads;
+import dev.muster.manager.peer.MissingQuorum;
 import dev.muster.manager.peer.PeerLinks;
 import dev.muster.manager.peer.ProposalsEndpoint;
 import dev.muster.manager.peer.ReadsEndpoint;
@@ -47,8 +47,8 @@ import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.trust.CfsslAuthority;
 import dev.muster.manager.trust.Signers;
 import dev.muster.manager.usage.ClusterUsage;
-import dev.muster.manager.usage.UsageBook;
 import dev.muster.manager.usage.UsageEndpoint;
+import dev.muster.manager.usage.UsageStore;
 import dev.muster.manager.write.Writer;
 import dev.muster.pki.TlsContexts;
 import java.io.IOException;
@@ -86,7 +86,7 @@ public final class ManagerNode implements AutoCloseable {
     private final Proposer proposer;
     private final Control control;
     private final ClusterUsage usage;
-    private final ManagerFigures figures;
+    private final ManagerMetrics metrics;
     private final ManagerServer server;
 
     /** Assembles the manager; it does nothing before {@link #start}. */
@@ -113,7 +113,7 @@ public final class ManagerNode implements AutoCloseable {
         var managers = known;
         Supplier<Optional<String>> otherLeader =
                 () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(managers::addressOfNode);
-        var usages = new UsageBook(sources.nanoTime());
+        var usages = new UsageStore(sources.nanoTime());
         var dispatcher = new DispatcherEndpoint(
                 sources.clock(), sources.nanoTime(), sources.random().split(), otherLeader, usages::hear);
         var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
@@ -121,7 +121,7 @@ public final class ManagerNode implements AutoCloseable {
         var tasks = new TaskWatch(around.meters());
         var work = new LeaderWork(config, tls, around, members, dataKeys, dispatcher, logs, tasks, firstTerm);
         this.terms = new LeaderTerms(states, sources.clock(), sources.random().split(), work::begin);
-        this.figures = new ManagerFigures(raft, states, terms, tasks, new ServiceFigures(), dispatcher::sessions);
+        this.metrics = new ManagerMetrics(raft, states, terms, tasks, new ServiceMetrics(), dispatcher::sessions);
         var peers = new PeerLinks(tls, around.loops());
         var link = new LeaderLink(peers, otherLeader);
         this.usage = new ClusterUsage(usages, new UsageLink(link), sources.clock(), sources.nanoTime());
@@ -229,8 +229,8 @@ public final class ManagerNode implements AutoCloseable {
     }
 
     /** This manager's Prometheus metrics. */
-    public ManagerFigures figures() {
-        return figures;
+    public ManagerMetrics metrics() {
+        return metrics;
     }
 
     /**
@@ -278,7 +278,7 @@ public final class ManagerNode implements AutoCloseable {
     }
 
     /** Why no manager can lead, with the counts; empty if there is a leader or will be one. */
-    public Optional<Absence> absence() {
+    public Optional<MissingQuorum> absence() {
         return readiness.outlook().absence();
     }
 

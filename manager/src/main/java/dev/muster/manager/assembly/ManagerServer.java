@@ -3,7 +3,7 @@ package dev.muster.manager.assembly;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.access.AccessInterceptor;
 import dev.muster.manager.access.AccessWatch;
-import dev.muster.manager.access.StrangerLimits;
+import dev.muster.manager.access.AnonymousLimits;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
@@ -74,7 +74,7 @@ final class ManagerServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        new StrangerLimits().guard(builder);
+        new AnonymousLimits().guard(builder);
         services.forEach(builder::addService);
         this.server = builder.build();
     }

@@ -24,7 +24,7 @@ import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.trust.CfsslAuthority;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.trust.RootUpdate;
 import dev.muster.manager.trust.Signers;
 import dev.muster.manager.trust.TrustFailure;
@@ -116,7 +116,7 @@ public final class NewCluster {
                     .build();
         }
         try {
-            var outside = new RootUpdate(OutsideAuthority.NONE, random, sources.clock()).outsideRoot(spec);
+            var outside = new RootUpdate(ExternalAuthority.NONE, random, sources.clock()).outsideRoot(spec);
             return root.setCertificatePem(ByteString.copyFrom(Pem.certificates(List.of(outside))))
                     .build();
         } catch (TrustFailure e) {

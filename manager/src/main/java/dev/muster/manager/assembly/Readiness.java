@@ -3,8 +3,8 @@ package dev.muster.manager.assembly;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.Peer;
-import dev.muster.manager.peer.Absence;
 import dev.muster.manager.peer.LinearizableReads;
+import dev.muster.manager.peer.MissingQuorum;
 import dev.muster.manager.peer.PeerLinks;
 import dev.muster.manager.raft.RaftNode;
 import java.time.Instant;
@@ -41,7 +41,7 @@ final class Readiness implements AutoCloseable {
      * @param leaderless since when there has been no leader; empty while there is one
      * @param absence why there can be no leader; empty if there will be one
      */
-    record Outlook(Optional<Instant> leaderless, Optional<Absence> absence) {
+    record Outlook(Optional<Instant> leaderless, Optional<MissingQuorum> absence) {
         static final Outlook LED = new Outlook(Optional.empty(), Optional.empty());
     }
 
@@ -107,7 +107,7 @@ final class Readiness implements AutoCloseable {
 
     /** Why there was no leader at the last check, and what to do; empty if there was one, or will be. */
     String outage() {
-        return outlook.absence().map(Absence::text).orElse("");
+        return outlook.absence().map(MissingQuorum::text).orElse("");
     }
 
     @Override

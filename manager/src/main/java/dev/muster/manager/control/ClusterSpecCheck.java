@@ -61,8 +61,7 @@ public final class ClusterSpecCheck {
         }
         var size = subnetSize == 0 ? ClusterSettings.SUBNET_SIZE : subnetSize;
         if (size < 1 || size > MAX_PREFIX) {
-            throw ControlFailure.invalid(
-                    "invalid subnet size " + subnetSize + ": it must be from 1 to " + MAX_PREFIX);
+            throw ControlFailure.invalid("invalid subnet size " + subnetSize + ": it must be from 1 to " + MAX_PREFIX);
         }
         var seen = new ArrayList<Subnet>();
         for (var text : pools) {

@@ -84,12 +84,12 @@ public final class Clusters {
      */
     private boolean updated(UpdateClusterRequest request) {
         var read = cluster(transactions.read());
-        Sequence.require(request.getVersion(), read.getMeta(), read.getSpecChangedAfter());
+        VersionCheck.require(request.getVersion(), read.getMeta(), read.getSpecChangedAfter());
         // Done before the transaction, because it may call an external authority, which is slow.
         var wanted = request.hasSpec() ? Optional.of(wanted(read, request.getSpec())) : Optional.<Cluster>empty();
         return transactions.commit("UpdateCluster", (state, changes) -> {
             var cluster = cluster(state);
-            Sequence.require(request.getVersion(), cluster.getMeta(), cluster.getSpecChangedAfter());
+            VersionCheck.require(request.getVersion(), cluster.getMeta(), cluster.getSpecChangedAfter());
             if (wanted.isPresent() && !cluster.getRootCa().equals(read.getRootCa())) {
                 return false;
             }

@@ -4,7 +4,7 @@ import dev.muster.manager.login.Passwords;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.trust.ApiSigner;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.trust.RootUpdate;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -32,7 +32,7 @@ public record Control(
         Audit audit,
         Users users,
         Invitations invitations,
-        DashboardDoor dashboard) {
+        SharedDashboard dashboard) {
     /**
      * Creates the API for the cluster that the proposer writes to.
      *
@@ -46,7 +46,7 @@ public record Control(
             ImageResolver images,
             LogSource logs,
             ExecSource execs,
-            OutsideAuthority outside,
+            ExternalAuthority outside,
             InstantSource clock,
             RandomGenerator random,
             SecureRandom secureRandom) {
@@ -70,6 +70,6 @@ public record Control(
                 new Audit(transactions),
                 users,
                 new Invitations(transactions, users, clock, secureRandom),
-                new DashboardDoor(transactions, clock));
+                new SharedDashboard(transactions, clock));
     }
 }

@@ -3,7 +3,7 @@ package dev.muster.manager.control;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.manager.dependency.Circle;
+import dev.muster.manager.dependency.DependencyCycles;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
@@ -51,7 +51,7 @@ record DependencyCheck(Function<String, Optional<ServiceSpec>> services) {
                         + ", and there is no service of that name: create that one first, or make it optional");
             }
         }
-        Circle.through(spec, all).ifPresent(circle -> {
+        DependencyCycles.through(spec, all).ifPresent(circle -> {
             throw ControlFailure.invalid("services would wait for each other for ever: " + String.join(" -> ", circle));
         });
     }

@@ -6,7 +6,7 @@ import dev.muster.api.CreateUserRequest;
 import dev.muster.api.Timestamps;
 import dev.muster.api.User;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.RpcCode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -78,7 +78,7 @@ public final class Invitations {
         invited(transactions.read(), name, code, now);
         var kept = users.kept(password);
         var actor = Actor.newBuilder().setName(name).setAddress(address).build();
-        var updated = Acting.as(
+        var updated = CurrentActor.as(
                 actor,
                 () -> transactions.write("AcceptInvitation", User.class, (state, changes) -> {
                     var user = invited(state, name, code, now);

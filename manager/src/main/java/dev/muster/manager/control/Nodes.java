@@ -83,7 +83,7 @@ public final class Nodes {
         check(request.getSpec());
         var written = transactions.write("UpdateNode", Node.class, (state, changes) -> {
             var node = Lookup.node(state, request.getId());
-            Sequence.require(request.getVersion(), node.getMeta(), node.getSpecChangedAfter());
+            VersionCheck.require(request.getVersion(), node.getMeta(), node.getSpecChangedAfter());
             if (request.getSpec().getRole() != node.getSpec().getRole()) {
                 ManagerQuorum.requireChange(state, node, request.getSpec().getRole())
                         .forEach(changes::require);

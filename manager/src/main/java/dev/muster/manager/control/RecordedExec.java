@@ -11,7 +11,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Task;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NodeName;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class RecordedExec {
 
     /** @throws ControlFailure if it cannot be recorded: then nothing may run */
     static RecordedExec begin(Transactions transactions, ClusterState state, Task task, ExecOrder order) {
-        var actor = Acting.current().orElseGet(Actor::getDefaultInstance);
+        var actor = CurrentActor.current().orElseGet(Actor::getDefaultInstance);
         var subject = subject(task);
         var what = "exec by " + actor.getName()
                 + (actor.getAddress().isEmpty() ? "" : " from " + actor.getAddress()) + " in " + subject.getName()
@@ -87,7 +87,7 @@ final class RecordedExec {
             log(how + why);
             Thread.ofVirtual()
                     .name("exec-record")
-                    .start(() -> Acting.as(actor, () -> {
+                    .start(() -> CurrentActor.as(actor, () -> {
                         try {
                             note("ExecEnd", "", how);
                         } catch (ControlFailure e) {

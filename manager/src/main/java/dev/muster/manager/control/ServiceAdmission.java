@@ -53,7 +53,7 @@ record ServiceAdmission(ClusterState state, Collection<Service> services, Refere
             throw ControlFailure.precondition("service needs ingress network, but no ingress network is present:"
                     + " create one with 'network create --driver overlay --ingress NAME', or publish in host mode");
         }
-        TaskRoom.require(state, services, spec, stored);
+        TaskLimit.require(state, services, spec, stored);
     }
 
     private static boolean runsTheSame(ServiceSpec spec, ServiceSpec before) {

@@ -2,10 +2,10 @@ package dev.muster.manager.control;
 
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.CreateServiceResponse;
+import dev.muster.api.GeneratedNames;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.Ids;
-import dev.muster.api.InventedNames;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.PauseUpdateRequest;
@@ -88,7 +88,7 @@ public final class Services {
         }
         var named = spec.toBuilder();
         named.getAnnotationsBuilder()
-                .setName(InventedNames.free(name -> state.serviceNamed(name).isPresent(), random));
+                .setName(GeneratedNames.free(name -> state.serviceNamed(name).isPresent(), random));
         return named.build();
     }
 
@@ -205,7 +205,7 @@ public final class Services {
     private UpdateServiceResponse rollBack(UpdateServiceRequest request) {
         var written = transactions.write("RollbackService", Service.class, (state, changes) -> {
             var service = Lookup.service(state, request.getId());
-            Sequence.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
+            VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
             var change = request.getToRevision() == 0
                     ? SpecChange.rolledBack(service, clock.instant())
                             .orElseThrow(() -> ControlFailure.precondition(
@@ -233,7 +233,7 @@ public final class Services {
     }
 
     private static void checkUpdate(Service service, UpdateServiceRequest request) {
-        Sequence.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
+        VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
         var spec = request.getSpec();
         if (!spec.getAnnotations()
                 .getName()

@@ -10,7 +10,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskTurnover;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.Platforms;
 import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
@@ -87,7 +87,7 @@ final class TaskTurnovers {
                         .getHostname())
                 .toList();
         long empty = state.nodes().values().stream()
-                .filter(NodeStanding::takesTasks)
+                .filter(NodeEligibility::takesTasks)
                 .filter(fits)
                 .filter(node ->
                         staying.stream().noneMatch(task -> task.getNodeId().equals(node.getId())))
@@ -104,7 +104,7 @@ final class TaskTurnovers {
         long started = service.getSpec().hasReplicatedJob()
                 ? Math.min(Replicas.maxConcurrent(job), Replicas.totalCompletions(job))
                 : state.nodes().values().stream()
-                        .filter(NodeStanding::takesTasks)
+                        .filter(NodeEligibility::takesTasks)
                         .filter(fitting(service.getSpec()))
                         .count();
         return TaskTurnover.newBuilder().setStarted(started).setStopped(living.size());

@@ -24,7 +24,7 @@ import dev.muster.manager.login.SessionEnds;
 import dev.muster.manager.login.SignIn;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -118,8 +118,8 @@ public final class Users {
     PasswordHash kept(String password) {
         int length = password.codePointCount(0, password.length());
         if (length < MIN_PASSWORD || length > MAX_PASSWORD) {
-            throw ControlFailure.invalid("a password has " + MIN_PASSWORD + " characters at least and "
-                    + MAX_PASSWORD + " at most: this one has " + length);
+            throw ControlFailure.invalid("a password has " + MIN_PASSWORD + " characters at least and " + MAX_PASSWORD
+                    + " at most: this one has " + length);
         }
         return passwords
                 .keep(password)
@@ -136,7 +136,7 @@ public final class Users {
     public UpdateUserResponse update(UpdateUserRequest request) {
         var name = request.getName();
         if (request.getEndSessions() && (name.equals(ROOT) || name.startsWith(SessionEnds.OF_PROVIDER))) {
-            new DashboardDoor(transactions, clock).endAll(name);
+            new SharedDashboard(transactions, clock).endAll(name);
             // A cluster may have an account named root from an earlier version.
             if (transactions.afterwards().userNamed(name).isEmpty()
                     && request.getRole().isEmpty()
@@ -249,7 +249,7 @@ public final class Users {
     private User signedIn(User user, String address) {
         var actor =
                 Actor.newBuilder().setName(user.getName()).setAddress(address).build();
-        return Acting.as(
+        return CurrentActor.as(
                 actor,
                 () -> transactions.write("Login", User.class, (state, changes) -> {
                     var stored = find(state, user.getName());

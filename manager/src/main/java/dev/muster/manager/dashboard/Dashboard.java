@@ -1,17 +1,17 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.http.ConnectionLimits;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
-import dev.muster.http.Visitors;
 import dev.muster.manager.access.CallAudit;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.Audit;
 import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
+import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
-import dev.muster.manager.dashboard.session.People;
 import dev.muster.manager.dashboard.session.Sessions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,10 +32,10 @@ public final class Dashboard implements Handler {
                     + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     private final Sessions sessions;
-    private final People people;
-    private final Visitors behindProxy = new Visitors();
-    private final Entrance entrance;
-    private final Invited invited;
+    private final Identities identities;
+    private final ConnectionLimits behindProxy = new ConnectionLimits();
+    private final LoginRoutes logins;
+    private final InvitationRoutes invited;
     private final Assets assets = new Assets();
     private final byte[] document;
     private final byte[] shell;
@@ -44,43 +44,43 @@ public final class Dashboard implements Handler {
 
     /** @param provider an identity provider with which users can also sign in; empty if there is none */
     public Dashboard(
-            Sight sight,
+            DashboardContext context,
             LoginCodes codes,
             Sessions sessions,
-            People people,
+            Identities identities,
             Optional<OpenId> provider,
             SecureRandom random) {
         this.sessions = sessions;
-        this.people = people;
-        this.entrance = new Entrance(sight, codes, sessions, people, provider);
-        this.invited = new Invited(sight.control(), sessions, people);
+        this.identities = identities;
+        this.logins = new LoginRoutes(context, codes, sessions, identities, provider);
+        this.invited = new InvitationRoutes(context.control(), sessions, identities);
         this.document =
                 Pages.document(assets, provider.map(OpenId::name).orElse("")).getBytes(StandardCharsets.UTF_8);
         this.shell = Pages.shell(assets).getBytes(StandardCharsets.UTF_8);
-        this.access =
-                new HttpAccess(people, new CallAudit(() -> audit(sight), sight.host(), sight.clock(), Runnable::run));
-        var glance = new Glance(sight);
-        var pages = new Pages(glance, sight);
-        var shells = new Shells(sight.control(), random);
-        this.inside = new Actions(sight.control(), glance::forget)
+        this.access = new HttpAccess(
+                identities, new CallAudit(() -> audit(context), context.host(), context.clock(), Runnable::run));
+        var cache = new PageCache(context);
+        var pages = new Pages(cache, context);
+        var shells = new Shells(context.control(), random);
+        this.inside = new Actions(context.control(), cache::forget)
                 .addTo(new Router(access))
                 .add("GET", "/view/{page...}", pages::send)
                 .add("GET", "/view/users", pages::send)
                 .add("GET", "/view/users/{user}", pages::send)
                 .add("GET", "/view/audit", pages::send)
-                .add("GET", "/lines", new LogLines(sight)::send)
+                .add("GET", "/lines", new LogLines(context)::send)
                 .add("POST", "/terminal/{task}", shells::run)
                 .add("POST", "/typed/{shell}", shells::type)
                 .add("POST", "/resized/{shell}", shells::resize)
-                .add("POST", "/logout", entrance::logout);
+                .add("POST", "/logout", logins::logout);
     }
 
     /** Empty while there is no leader, so that no answer waits for an entry that cannot be written. */
-    private static Optional<Audit> audit(Sight sight) {
+    private static Optional<Audit> audit(DashboardContext context) {
         try {
-            return sight.contact().get().leaderless().isPresent()
+            return context.contact().get().leaderless().isPresent()
                     ? Optional.empty()
-                    : Optional.of(sight.control().get().audit());
+                    : Optional.of(context.control().get().audit());
         } catch (ControlFailure _) {
             return Optional.empty();
         }
@@ -88,11 +88,11 @@ public final class Dashboard implements Handler {
 
     @Override
     public void handle(Exchange exchange) throws IOException {
-        if (!people.isByProxy(exchange)) {
+        if (!identities.isByProxy(exchange)) {
             answer(exchange);
             return;
         }
-        InetAddress client = InetAddress.ofLiteral(people.address(exchange));
+        InetAddress client = InetAddress.ofLiteral(identities.address(exchange));
         if (!behindProxy.enter(client)) {
             throw new HttpFailure(429, "too many requests from " + client.getHostAddress() + " are under way");
         }
@@ -112,11 +112,11 @@ public final class Dashboard implements Handler {
             requireOwnPage(exchange);
         }
         if (exchange.method().equals("POST") && path.equals("/login")) {
-            entrance.login(exchange);
+            logins.login(exchange);
         } else if (exchange.method().equals("POST") && path.equals("/invited")) {
             invited.enter(exchange);
         } else if (exchange.method().equals("POST") && path.equals("/provider")) {
-            entrance.leaveForProvider(exchange);
+            logins.leaveForProvider(exchange);
         } else if (!exchange.method().equals("GET") || path.startsWith("/view/") || path.equals("/lines")) {
             exchange.responseHeader("Cache-Control", "no-store");
             if (path.startsWith("/view/")) {
@@ -154,6 +154,6 @@ public final class Dashboard implements Handler {
 
     /** Tells the other managers about logouts that could not be sent immediately. Blocks while they do not answer. */
     public void tellWhoHasLeft() {
-        entrance.tellOthers();
+        logins.tellOthers();
     }
 }

@@ -5,7 +5,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.dashboard.view.Endings;
+import dev.muster.manager.dashboard.view.ExitTexts;
 import dev.muster.manager.dashboard.view.Failures;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -85,7 +85,7 @@ public final class FailureWatch implements AutoCloseable {
         for (TaskState failed :
                 new TaskState[] {TaskState.TASK_FAILED, TaskState.TASK_REJECTED, TaskState.TASK_COMPLETE}) {
             state.tasksObserved(failed).stream()
-                    .filter(task -> Endings.isFailure(state, task))
+                    .filter(task -> ExitTexts.isFailure(state, task))
                     .forEach(task -> note(
                             state, task, Timestamps.instant(task.getStatus().getTimestamp())));
         }
@@ -109,7 +109,7 @@ public final class FailureWatch implements AutoCloseable {
                 : update.touched().ids(Kind.KIND_TASK);
         for (String id : tasks) {
             after.task(id)
-                    .filter(task -> Endings.isFailure(after, task))
+                    .filter(task -> ExitTexts.isFailure(after, task))
                     .filter(_ ->
                             update.before().task(id).filter(TaskStates::ended).isEmpty())
                     .ifPresent(task -> note(after, task, clock.instant()));
@@ -117,7 +117,7 @@ public final class FailureWatch implements AutoCloseable {
     }
 
     private synchronized void note(ClusterState state, Task task, Instant at) {
-        services.computeIfAbsent(task.getServiceId(), _ -> new Hour()).add(at, Endings.how(state, task));
+        services.computeIfAbsent(task.getServiceId(), _ -> new Hour()).add(at, ExitTexts.how(state, task));
     }
 
     /** The failures by service id; services without failures are left out. */

@@ -92,7 +92,7 @@ final class LineWriter {
 
     private static Map<String, Object> begin(LogPlace place, String who) {
         var line = new LinkedHashMap<String, Object>();
-        line.put("place", LinePlaces.text(place));
+        line.put("place", LinePositions.text(place));
         line.put("time", CLOCK.format(Timestamps.instant(place.getTime())));
         line.put("who", who);
         return line;

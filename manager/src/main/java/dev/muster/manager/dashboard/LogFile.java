@@ -9,7 +9,7 @@ import dev.muster.api.log.LogText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.ControlFailure;
-import dev.muster.manager.dashboard.view.LogQuestion;
+import dev.muster.manager.dashboard.view.LogSearch;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -30,14 +30,14 @@ final class LogFile {
     /** The lines are sorted in this manager's memory. */
     private static final long MAX_BYTES = 32 << 20;
 
-    private final Sight sight;
+    private final DashboardContext context;
     private final Semaphore turns = new Semaphore(2);
 
-    LogFile(Sight sight) {
-        this.sight = sight;
+    LogFile(DashboardContext context) {
+        this.context = context;
     }
 
-    void send(Exchange exchange, LogQuestion question) throws IOException {
+    void send(Exchange exchange, LogSearch question) throws IOException {
         if (!turns.tryAcquire()) {
             throw new HttpFailure(503, "Other users are downloading logs right now. Try again in a minute.");
         }
@@ -48,10 +48,10 @@ final class LogFile {
         }
     }
 
-    private void write(Exchange exchange, LogQuestion question) throws IOException {
+    private void write(Exchange exchange, LogSearch question) throws IOException {
         var lines = new NewestLines(MAX_LINES, MAX_BYTES);
         List<String> warnings = new ArrayList<>();
-        LogOptions.Builder options = question.options(sight.clock().instant()).setTail(MAX_LINES);
+        LogOptions.Builder options = question.options(context.clock().instant()).setTail(MAX_LINES);
         var request = ServiceLogsRequest.newBuilder()
                 .setSelector(question.selector())
                 .setOptions(options)
@@ -59,7 +59,7 @@ final class LogFile {
         Thread reader = Thread.currentThread();
         exchange.onClientGone(reader::interrupt);
         try {
-            sight.control().get().logs().read(request, response -> {
+            context.control().get().logs().read(request, response -> {
                 response.getMessagesList().forEach(lines::add);
                 if (!response.getWarning().isEmpty()) {
                     warnings.add(response.getWarning());
@@ -76,7 +76,7 @@ final class LogFile {
             for (String warning : warnings) {
                 out.write("# Lines are missing: " + ShownText.line(warning) + "\n");
             }
-            var state = sight.state().get();
+            var state = context.state().get();
             for (LogMessage line : lines.inOrder()) {
                 out.write(STAMP.format(Timestamps.instant(line.getTimestamp())));
                 out.write(' ');

@@ -10,7 +10,7 @@ import dev.muster.api.log.LogOrder;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.ControlFailure;
-import dev.muster.manager.dashboard.view.LogQuestion;
+import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.rpc.Responses;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,17 +33,17 @@ final class LogLines {
     /** A browser cannot show more, and nobody can read that fast. */
     private static final int MAX_PER_SECOND = 2000;
 
-    private final Sight sight;
+    private final DashboardContext context;
     private final LogFile file;
 
-    LogLines(Sight sight) {
-        this.sight = sight;
-        this.file = new LogFile(sight);
+    LogLines(DashboardContext context) {
+        this.context = context;
+        this.file = new LogFile(context);
     }
 
     void send(Exchange exchange) throws IOException {
-        Instant now = sight.clock().instant();
-        LogQuestion question = LogQuestion.of(exchange::queryAll);
+        Instant now = context.clock().instant();
+        LogSearch question = LogSearch.of(exchange::queryAll);
         question.problem(now).ifPresent(problem -> {
             throw new HttpFailure(400, problem);
         });
@@ -59,7 +59,7 @@ final class LogLines {
         Thread reader = Thread.currentThread();
         exchange.onClientGone(reader::interrupt);
         try (OutputStream out = exchange.stream(200, "application/x-ndjson")) {
-            var writer = new LineWriter(out, sight.state(), question.search());
+            var writer = new LineWriter(out, context.state(), question.search());
             try {
                 NewestLines page =
                         page(question.selector(), options.setTail(most), new NewestLines(most, MAX_BYTES), writer);
@@ -73,7 +73,7 @@ final class LogLines {
     }
 
     private static LogPlace place(String text) {
-        return LinePlaces.parse(text)
+        return LinePositions.parse(text)
                 .orElseThrow(() -> new HttpFailure(400, "before must be the position of a line, not " + text));
     }
 
@@ -115,9 +115,9 @@ final class LogLines {
         options.setFollow(true).addAllAfter(last.values());
         Optional<LogPlace> oldest = page.leftOut() ? Optional.of(LogOrder.of(lines.getFirst())) : Optional.empty();
         oldest.ifPresent(place -> options.setSince(place.getTime()));
-        var flood = new Flood(MAX_PER_SECOND);
+        var flood = new LineRateLimit(MAX_PER_SECOND);
         read(selector, options, response -> {
-            Instant now = sight.clock().instant();
+            Instant now = context.clock().instant();
             long leftOut = flood.takeLeftOut(now);
             if (leftOut > 0) {
                 writer.note("left", leftOut);
@@ -138,7 +138,7 @@ final class LogLines {
     private void read(LogSelector selector, LogOptions.Builder options, Responses<ServiceLogsResponse> sink)
             throws IOException {
         var request = ServiceLogsRequest.newBuilder().setSelector(selector).setOptions(options);
-        sight.control().get().logs().read(request.build(), sink);
+        context.control().get().logs().read(request.build(), sink);
     }
 
     private static void warn(ServiceLogsResponse response, LineWriter writer) throws IOException {

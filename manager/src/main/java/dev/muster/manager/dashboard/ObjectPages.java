@@ -14,12 +14,12 @@ import dev.muster.manager.dashboard.page.JtevolumeGenerated;
 import dev.muster.manager.dashboard.page.JtevolumesGenerated;
 import dev.muster.manager.dashboard.view.AuditView;
 import dev.muster.manager.dashboard.view.Frame;
-import dev.muster.manager.dashboard.view.Moment;
 import dev.muster.manager.dashboard.view.NetworkView;
 import dev.muster.manager.dashboard.view.NetworksView;
+import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PayloadView;
 import dev.muster.manager.dashboard.view.PayloadsView;
-import dev.muster.manager.dashboard.view.Say;
+import dev.muster.manager.dashboard.view.Summary;
 import dev.muster.manager.dashboard.view.UserView;
 import dev.muster.manager.dashboard.view.UsersView;
 import dev.muster.manager.dashboard.view.VolumeView;
@@ -30,18 +30,18 @@ import java.util.function.Supplier;
 
 /** The pages for objects that services use, and for users. */
 final class ObjectPages {
-    private final Moment moment;
-    private final Visit visit;
-    private final Function<Say, Frame> frame;
+    private final PageModel moment;
+    private final PageRequest visit;
+    private final Function<Summary, Frame> frame;
 
-    private ObjectPages(Moment moment, Visit visit, Function<Say, Frame> frame) {
+    private ObjectPages(PageModel moment, PageRequest visit, Function<Summary, Frame> frame) {
         this.moment = moment;
         this.visit = visit;
         this.frame = frame;
     }
 
     /** Empty if the address is not one of these pages. */
-    static Optional<String> page(Moment moment, Visit visit, Function<Say, Frame> frame) {
+    static Optional<String> page(PageModel moment, PageRequest visit, Function<Summary, Frame> frame) {
         var pages = new ObjectPages(moment, visit, frame);
         boolean one = !visit.name().isEmpty();
         return switch (visit.page()) {

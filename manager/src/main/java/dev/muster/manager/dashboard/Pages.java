@@ -11,14 +11,14 @@ import dev.muster.manager.dashboard.page.JtenodeGenerated;
 import dev.muster.manager.dashboard.page.JtenodesGenerated;
 import dev.muster.manager.dashboard.page.JteshellGenerated;
 import dev.muster.manager.dashboard.view.Frame;
+import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.HealthView;
 import dev.muster.manager.dashboard.view.LogsView;
-import dev.muster.manager.dashboard.view.Moment;
 import dev.muster.manager.dashboard.view.NodeView;
 import dev.muster.manager.dashboard.view.NodesView;
+import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
-import dev.muster.manager.dashboard.view.Say;
-import dev.muster.manager.dashboard.view.Standing;
+import dev.muster.manager.dashboard.view.Summary;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import java.io.IOException;
@@ -30,14 +30,14 @@ import java.util.function.Function;
 final class Pages {
     private static final String PREFIX = "/view/";
 
-    private final Glance glance;
-    private final Sight sight;
+    private final PageCache cache;
+    private final DashboardContext context;
     private final ServicePages services;
 
-    Pages(Glance glance, Sight sight) {
-        this.glance = glance;
-        this.sight = sight;
-        this.services = new ServicePages(sight);
+    Pages(PageCache cache, DashboardContext context) {
+        this.cache = cache;
+        this.context = context;
+        this.services = new ServicePages(context);
     }
 
     /**
@@ -66,8 +66,8 @@ final class Pages {
 
     void send(Exchange exchange) throws IOException {
         String page = exchange.path().substring(PREFIX.length());
-        Visit visit = Visit.of(exchange, page);
-        String html = glance.page(visit.toString(), moment -> page(moment, visit));
+        PageRequest visit = PageRequest.of(exchange, page);
+        String html = cache.page(visit.toString(), moment -> page(moment, visit));
         // An unchanged page is not sent again. The clock in the frame does not count as a change.
         String tag = "\"" + Hashes.of(html.replaceFirst("<time [^>]*>[^<]*</time> <span>UTC", "")) + "\"";
         exchange.responseHeader("ETag", tag)
@@ -79,13 +79,14 @@ final class Pages {
         }
     }
 
-    private String page(Moment moment, Visit visit) {
+    private String page(PageModel moment, PageRequest visit) {
         Query query = new Query(visit.query());
         String name = visit.name();
         String filter = visit.filter();
         int number = visit.number();
-        Standing standing = Standing.of(moment.state(), sight.contact().get(), moment.now());
-        Function<Say, Frame> frame = say -> Frame.of(moment, visit.page(), sight.host(), visit.role(), say, standing);
+        Freshness standing = Freshness.of(moment.state(), context.contact().get(), moment.now());
+        Function<Summary, Frame> frame =
+                say -> Frame.of(moment, visit.page(), context.host(), visit.role(), say, standing);
         return switch (visit.page()) {
             case "" -> services.overview(moment, query, frame);
             case "services" -> services.services(moment, name, query, frame);
@@ -116,7 +117,7 @@ final class Pages {
         };
     }
 
-    private static String nodes(NodesView view, Function<Say, Frame> frame) {
+    private static String nodes(NodesView view, Function<Summary, Frame> frame) {
         return write(out -> JtenodesGenerated.render(out, null, frame.apply(view.say()), view));
     }
 

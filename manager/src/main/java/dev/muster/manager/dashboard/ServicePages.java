@@ -10,45 +10,45 @@ import dev.muster.manager.dashboard.page.JtestackGenerated;
 import dev.muster.manager.dashboard.page.JtestacksGenerated;
 import dev.muster.manager.dashboard.view.DeployView;
 import dev.muster.manager.dashboard.view.Frame;
-import dev.muster.manager.dashboard.view.Missing;
-import dev.muster.manager.dashboard.view.Moment;
+import dev.muster.manager.dashboard.view.NotFoundText;
 import dev.muster.manager.dashboard.view.Overview;
+import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
-import dev.muster.manager.dashboard.view.Say;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.ServicesView;
 import dev.muster.manager.dashboard.view.StackView;
 import dev.muster.manager.dashboard.view.StacksView;
+import dev.muster.manager.dashboard.view.Summary;
 import java.util.function.Function;
 
 /** The overview, and the pages of services and stacks. Any thread. */
 final class ServicePages {
     private static final String DEPLOY = "/deploy";
 
-    private final Sight sight;
+    private final DashboardContext context;
 
-    ServicePages(Sight sight) {
-        this.sight = sight;
+    ServicePages(DashboardContext context) {
+        this.context = context;
     }
 
-    String overview(Moment moment, Query query, Function<Say, Frame> frame) {
+    String overview(PageModel moment, Query query, Function<Summary, Frame> frame) {
         Overview view = Overview.of(moment, query);
         return Pages.write(out -> JteoverviewGenerated.render(out, null, frame.apply(view.say()), view));
     }
 
     /** @param name a service's name, or empty for all services */
-    String services(Moment moment, String name, Query query, Function<Say, Frame> frame) {
+    String services(PageModel moment, String name, Query query, Function<Summary, Frame> frame) {
         if (name.isEmpty()) {
             ServicesView view = ServicesView.of(moment, query);
             return Pages.write(out -> JteservicesGenerated.render(out, null, frame.apply(view.say()), view));
         }
-        ServiceView view = ServiceView.of(moment, name, tasks -> sight.usage().history(tasks))
-                .orElseThrow(() -> new HttpFailure(404, Missing.service(moment, name)));
+        ServiceView view = ServiceView.of(moment, name, tasks -> context.usage().history(tasks))
+                .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(moment, name)));
         return Pages.write(out -> JteserviceGenerated.render(out, null, frame.apply(view.say()), view));
     }
 
     /** @param name a stack's name, {@code NAME/deploy} to change it, or empty for all stacks */
-    String stacks(Moment moment, String name, UserRole role, Query query, Function<Say, Frame> frame) {
+    String stacks(PageModel moment, String name, UserRole role, Query query, Function<Summary, Frame> frame) {
         if (name.isEmpty()) {
             StacksView view = StacksView.of(moment, query);
             return Pages.write(out -> JtestacksGenerated.render(out, null, frame.apply(view.say()), view));
@@ -62,7 +62,7 @@ final class ServicePages {
     }
 
     /** @param stack empty for a new one */
-    String deploy(Moment moment, String stack, UserRole role, Function<Say, Frame> frame) {
+    String deploy(PageModel moment, String stack, UserRole role, Function<Summary, Frame> frame) {
         DeployView view = DeployView.of(moment, stack, role.includes(UserRole.OPERATOR));
         return Pages.write(out -> JtedeployGenerated.render(out, null, frame.apply(view.say()), view));
     }

@@ -1,7 +1,7 @@
 /**
  * Which services wait for which. {@link dev.muster.manager.dependency.Dependencies} says whether a service's new tasks
  * may start, and if not, what they wait for. The scheduler asks it before it gives tasks a node, and updates ask it
- * before they stop running tasks. {@link dev.muster.manager.dependency.Circle} finds services that would wait for each
+ * before they stop running tasks. {@link dev.muster.manager.dependency.DependencyCycles} finds services that would wait for each
  * other for ever.
  *
  * <p>May depend on {@code dev.muster.manager.state} and revision rules. Pure. Start reading at

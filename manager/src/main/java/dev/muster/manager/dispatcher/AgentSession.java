@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class AgentSession {
     private final String id;
     private final String nodeId;
-    private final LatestOutlet<SessionMessage> outlet;
+    private final LatestOnlyStream<SessionMessage> outlet;
     private volatile @Nullable SessionMessage told;
     private @Nullable AssignmentFeed feed;
     private @Nullable StatusRuntimeException end;
 
-    AgentSession(String id, String nodeId, LatestOutlet<SessionMessage> outlet) {
+    AgentSession(String id, String nodeId, LatestOnlyStream<SessionMessage> outlet) {
         this.id = id;
         this.nodeId = nodeId;
         this.outlet = outlet;

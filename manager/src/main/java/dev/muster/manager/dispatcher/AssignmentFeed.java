@@ -272,7 +272,7 @@ final class AssignmentFeed implements StopOrder.Listener {
     private List<AssignmentsMessage> everything() {
         nodeItems = next();
         networks = Set.copyOf(AssignmentSets.networks(nodeItems.keySet()));
-        var whole = new WholeSet(nodeItems.values(), known);
+        var whole = new FullAssignments(nodeItems.values(), known);
         networks.stream().sorted().forEach(network -> whole.add(network, target.of(network)));
         known = List.of();
         return AssignmentMessages.numbered(AssignmentsMessage.Type.COMPLETE, whole.messages(), generations);

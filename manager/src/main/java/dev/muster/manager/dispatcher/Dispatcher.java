@@ -64,7 +64,7 @@ final class Dispatcher implements AutoCloseable {
 
     private final Map<String, AgentSession> sessions = new TreeMap<>();
 
-    private final SessionNews news = new SessionNews();
+    private final SessionUpdates news = new SessionUpdates();
 
     /** The tables of the latest state that the updates have reached. */
     private NetworkTables tables;
@@ -154,7 +154,8 @@ final class Dispatcher implements AutoCloseable {
      * @param address where its connection comes from
      * @throws StatusRuntimeException if the node cannot register
      */
-    AgentSession register(String nodeId, String address, SessionRequest request, LatestOutlet<SessionMessage> outlet) {
+    AgentSession register(
+            String nodeId, String address, SessionRequest request, LatestOnlyStream<SessionMessage> outlet) {
         requireNode(nodeId);
         if (!registrations.admit(nodeId)) {
             throw DispatcherStatus.tooManyRegistrations(nodeId, RegistrationLimit.MAX, RegistrationLimit.WINDOW);

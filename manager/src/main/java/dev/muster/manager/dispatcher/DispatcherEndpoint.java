@@ -103,7 +103,7 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     @Override
     public void session(SessionRequest request, StreamObserver<SessionMessage> observer) {
         var stream = (ServerCallStreamObserver<SessionMessage>) observer;
-        var outlet = LatestOutlet.to(stream);
+        var outlet = LatestOnlyStream.to(stream);
         var caller = Caller.current();
         try {
             dispatcher().register(caller.node().nodeId(), caller.address(), request, outlet);

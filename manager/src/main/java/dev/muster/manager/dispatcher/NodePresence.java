@@ -44,13 +44,13 @@ final class NodePresence {
 
     private final NodeReports reports;
     private final Heartbeats heartbeats;
-    private final Visits visits;
+    private final AgentConnections visits;
 
     /** Begins a leadership with the nodes in the state, none of which has been heard from. */
     NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
         this.reports = reports;
         this.heartbeats = new Heartbeats(nanoTime);
-        this.visits = new Visits(nanoTime);
+        this.visits = new AgentConnections(nanoTime);
         for (var node : state.nodes().values()) {
             if (node.getStatus().getState() != NodeState.NODE_DOWN) {
                 heartbeats.expect(node.getId(), timeToLive(state).multipliedBy(GRACE_FACTOR));

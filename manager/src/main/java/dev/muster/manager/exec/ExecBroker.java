@@ -36,21 +36,21 @@ public final class ExecBroker {
 
     /** Notifies a node of an order; false if it is not connected. A boundary to the agents' open streams. */
     @FunctionalInterface
-    public interface Bell {
+    public interface Notifier {
         boolean ring(String nodeId, SubscriptionMessage message);
     }
 
     private record Awaited(String nodeId, CompletableFuture<Conversation<ExecInput, ExecOutput>> arrival) {}
 
-    private final Bell bell;
+    private final Notifier notifier;
     private final ClusterStates states;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final Map<String, Awaited> awaited = new ConcurrentHashMap<>();
 
     /** @param random unguessable and safe for any thread: an id is what lets a node take an order */
-    public ExecBroker(Bell bell, ClusterStates states, LongSupplier nanoTime, RandomGenerator random) {
-        this.bell = bell;
+    public ExecBroker(Notifier notifier, ClusterStates states, LongSupplier nanoTime, RandomGenerator random) {
+        this.notifier = notifier;
         this.states = states;
         this.nanoTime = nanoTime;
         this.random = random;
@@ -72,7 +72,7 @@ public final class ExecBroker {
             var node = arrival.get(COMING_BOUND.toNanos(), TimeUnit.NANOSECONDS);
             node.send(order);
             return new OrderedExec(
-                    node, () -> bell.ring(nodeId, notice(id).setClose(true).build()));
+                    node, () -> notifier.ring(nodeId, notice(id).setClose(true).build()));
         } catch (TimeoutException e) {
             throw giveUp(nodeId, arrival, "does not answer");
         } catch (InterruptedException e) {
@@ -107,7 +107,7 @@ public final class ExecBroker {
     private void ring(String nodeId, String id) {
         var message = notice(id).build();
         long start = nanoTime.getAsLong();
-        while (!bell.ring(nodeId, message)) {
+        while (!notifier.ring(nodeId, message)) {
             if (nanoTime.getAsLong() - start >= CONNECT_BOUND.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 throw new RpcFailure(RpcCode.UNAVAILABLE, "node " + name(nodeId) + " is not available");

@@ -239,7 +239,7 @@ final class LogReading implements AutoCloseable {
     }
 
     private void ask(String nodeId, Progress progress, AgentLink agent) {
-        var question = NodeQuestion.of(states.current(), nodeId, options(), progress.last);
+        var question = NodeLogRequest.of(states.current(), nodeId, options(), progress.last);
         if (question.isEmpty()) {
             miss(
                     nodeId,

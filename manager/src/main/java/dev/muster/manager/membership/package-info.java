@@ -2,7 +2,7 @@
  * Decides which nodes are managers. A node with a manager's certificate asks to join the Raft group
  * ({@link dev.muster.manager.membership.MembershipEndpoint}): the request is written into its node object, and the
  * leader makes the Raft group match the node objects, one member at a time
- * ({@link dev.muster.manager.membership.MembershipPlan} decides, {@link dev.muster.manager.membership.MembershipDuty}
+ * ({@link dev.muster.manager.membership.MembershipPlan} decides, {@link dev.muster.manager.membership.MembershipUpdater}
  * does it); a demoted manager leaves the group before it loses its role. The leader also records in the state which
  * managers are reachable ({@link dev.muster.manager.membership.ManagerStatuses}).
  *

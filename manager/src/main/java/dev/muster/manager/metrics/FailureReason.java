@@ -5,7 +5,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ enum FailureReason {
             return Optional.of(of(after.getStatus()));
         }
         boolean givenUp = !TaskStates.ended(after) && !wanted(after);
-        return givenUp && !after.getNodeId().isEmpty() && NodeStanding.unreachable(state.node(after.getNodeId()))
+        return givenUp && !after.getNodeId().isEmpty() && NodeEligibility.unreachable(state.node(after.getNodeId()))
                 ? Optional.of(NODE_LOST)
                 : Optional.empty();
     }

@@ -1,12 +1,12 @@
 /**
  * The cluster's metrics for Prometheus. Only the leader computes them, from the {@code ClusterState}, at each scrape:
- * {@link dev.muster.manager.metrics.ClusterFigures}, {@link dev.muster.manager.metrics.ServiceFigures}, and
- * {@link dev.muster.manager.metrics.SwarmFigures} under swarm's
+ * {@link dev.muster.manager.metrics.ClusterMetrics}, {@link dev.muster.manager.metrics.ServiceMetrics}, and
+ * {@link dev.muster.manager.metrics.SwarmMetrics} under swarm's
  * names. {@link dev.muster.manager.metrics.TaskWatch} counts events while this manager is the leader.
  * {@link dev.muster.manager.metrics.ScrapeTargets} lists the targets to scrape.
  *
  * <p>May depend on {@code state}, {@code loop}, {@code control}, {@code placement} and {@code scheduler}. Start reading
- * at {@code ClusterFigures}.
+ * at {@code ClusterMetrics}.
  */
 @NullMarked
 package dev.muster.manager.metrics;

@@ -34,7 +34,7 @@ public final class LinearizableReads {
     private final ClusterStates states;
     private final LeaderLink link;
     private final LeadershipCheck check;
-    private final Attendance attendance;
+    private final QuorumCheck attendance;
 
     /**
      *
@@ -47,7 +47,7 @@ public final class LinearizableReads {
         this.states = states;
         this.link = link;
         this.check = new LeadershipCheck(log, new TermPoll(link.links(), address));
-        this.attendance = new Attendance(log, states);
+        this.attendance = new QuorumCheck(log, states);
     }
 
     /**
@@ -59,7 +59,7 @@ public final class LinearizableReads {
     }
 
     /** The same outage, with the counts. */
-    public Optional<Absence> absence() {
+    public Optional<MissingQuorum> absence() {
         return attendance.look();
     }
 

@@ -1,7 +1,7 @@
 package dev.muster.manager.raft;
 
-import dev.muster.pki.Barred;
 import dev.muster.pki.PeerIdentity;
+import dev.muster.pki.RevokedNodes;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *
  * @param self the member that listens here
  */
-record CallerCheck(Barred barred, MemberId self) implements ServerInterceptor {
+record CallerCheck(RevokedNodes barred, MemberId self) implements ServerInterceptor {
     /** The caller, according to the certificate of a connection. */
     private record Caller(String nodeId, Instant certified) {
         static Optional<Caller> of(SSLSession session) {

@@ -5,7 +5,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.pki.Barred;
+import dev.muster.pki.RevokedNodes;
 import java.time.Instant;
 
 /**
@@ -13,7 +13,7 @@ import java.time.Instant;
  * it, or known only as a worker, may have become a manager while this member was away, and may now lead the group. So a
  * node is barred only if it was removed, or was demoted after its certificate was issued. Any thread.
  */
-record FormerManagers(ClusterStates states) implements Barred {
+record FormerManagers(ClusterStates states) implements RevokedNodes {
     @Override
     public boolean test(String nodeId, Instant certified) {
         var state = states.current();

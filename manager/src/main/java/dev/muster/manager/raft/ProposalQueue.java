@@ -77,7 +77,7 @@ final class ProposalQueue implements AutoCloseable {
 
     private final long term;
     private final ClusterStates states;
-    private final DiskRoom disk;
+    private final DiskSpace disk;
     private final Log log;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
@@ -87,14 +87,14 @@ final class ProposalQueue implements AutoCloseable {
     private int inFlight;
     private boolean closed;
 
-    private ProposalQueue(long term, ClusterStates states, DiskRoom disk, Log log) {
+    private ProposalQueue(long term, ClusterStates states, DiskSpace disk, Log log) {
         this.term = term;
         this.states = states;
         this.disk = disk;
         this.log = log;
     }
 
-    static ProposalQueue start(long term, ClusterStates states, DiskRoom disk, Log log) {
+    static ProposalQueue start(long term, ClusterStates states, DiskSpace disk, Log log) {
         var queue = new ProposalQueue(term, states, disk, log);
         Thread.ofPlatform().name("raft-proposals").daemon().start(queue::run);
         return queue;

@@ -52,7 +52,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private final GroupMembers group;
     private final ReadableLog log;
     private final EntryAppender appender;
-    private final DiskRoom disk;
+    private final DiskSpace disk;
     private final RaftMeters meters;
     private final ClosedMemberCheck closedCheck;
     private final boolean resumed;
@@ -65,7 +65,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
             ClusterStates states,
             KeyRing keys,
             LeadershipWatch watch,
-            DiskRoom disk,
+            DiskSpace disk,
             RaftMeters meters,
             Consumer<Throwable> failed,
             boolean resumed,
@@ -122,7 +122,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         var storage = GroupDirectories.storage(config.directory(), config.epoch());
         var directory = GroupDirectories.group(config.directory(), config.clusterId(), config.epoch());
         var watch = new LeadershipWatch();
-        var disk = DiskRoom.of(config.directory());
+        var disk = DiskSpace.of(config.directory());
         var snapshots = new SnapshotStorage(seed);
         var meters = new RaftMeters(config.meters());
         RatisMeters.send(config.member(), config.meters());
@@ -270,7 +270,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     }
 
     /** The disk that holds this member's log. */
-    public DiskRoom disk() {
+    public DiskSpace disk() {
         return disk;
     }
 

@@ -1,6 +1,6 @@
 package dev.muster.manager.raft;
 
-import dev.muster.pki.Barred;
+import dev.muster.pki.RevokedNodes;
 import dev.muster.pki.TlsContexts;
 import java.io.File;
 import java.nio.channels.spi.SelectorProvider;
@@ -92,7 +92,8 @@ final class RaftSettings {
      * @param barred nodes that are no longer managers, whatever their certificate says: checked at each handshake, and
      *     for each message after it
      */
-    static Parameters parameters(TlsContexts tls, MemberId self, BaseStateMachine machine, Path group, Barred barred) {
+    static Parameters parameters(
+            TlsContexts tls, MemberId self, BaseStateMachine machine, Path group, RevokedNodes barred) {
         var parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(barred), true));
         GrpcConfigKeys.Server.setServicesCustomizer(

@@ -48,7 +48,7 @@ final class SnapshotTaker {
     private final SnapshotStorage storage;
     private final Sealer sealer;
     private final long standardInterval;
-    private final DiskRoom disk;
+    private final DiskSpace disk;
     private final RaftMeters meters;
     private @Nullable Thread writing;
     private volatile boolean cancelled;
@@ -74,7 +74,7 @@ final class SnapshotTaker {
      * @param standardInterval log entries between two snapshots, where the cluster does not say
      * @param disk asked for room before one is begun
      */
-    SnapshotTaker(SnapshotStorage storage, Sealer sealer, long standardInterval, DiskRoom disk, RaftMeters meters) {
+    SnapshotTaker(SnapshotStorage storage, Sealer sealer, long standardInterval, DiskSpace disk, RaftMeters meters) {
         this.storage = storage;
         this.sealer = sealer;
         this.standardInterval = standardInterval;

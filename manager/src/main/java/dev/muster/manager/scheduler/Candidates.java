@@ -4,7 +4,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.manager.placement.Constraint;
 import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -101,7 +101,7 @@ final class Candidates {
     }
 
     private static boolean excludesFamily(Constraints constraints, Node member) {
-        return !NodeStanding.takesTasks(member)
+        return !NodeEligibility.takesTasks(member)
                 || constraints.all().stream().anyMatch(one -> !one.asksForIdentity() && !one.matches(member));
     }
 }

@@ -9,7 +9,7 @@ import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HostAccess;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ record NodeFilter(
 
     private static NodeFilter ready() {
         return new NodeFilter(
-                (candidate, _) -> NodeStanding.takesTasks(candidate.node()),
+                (candidate, _) -> NodeEligibility.takesTasks(candidate.node()),
                 true,
                 "1 node not available for new tasks",
                 "%d nodes not available for new tasks",

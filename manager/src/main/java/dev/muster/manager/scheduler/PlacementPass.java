@@ -9,7 +9,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.placement.Constraint;
 import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.FailureMemory;
+import dev.muster.manager.placement.FailureHistory;
 import dev.muster.manager.scheduler.VolumeSharers.Sharer;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -257,7 +257,7 @@ final class PlacementPass {
                         Constraint.label(descriptor, Node.getDefaultInstance()).isPresent())
                 .toList();
         var remembering = state.tasksWithFailures(group.revision().getId()).values();
-        var failing = remembering.isEmpty() ? Set.<String>of() : FailureMemory.failing(remembering, now);
+        var failing = remembering.isEmpty() ? Set.<String>of() : FailureHistory.failing(remembering, now);
         var passing = candidates.shortlist(
                 // Once a network is full only its own nodes pass, and these may stand anywhere in the order.
                 addresses.suffice(tasks, group.networks()) ? tasks : Integer.MAX_VALUE,

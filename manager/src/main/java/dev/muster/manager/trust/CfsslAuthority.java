@@ -33,7 +33,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
  * and the names that the certificate is to have, over HTTPS with this manager's certificate. The server must show a
  * certificate under the root that it signs for, and in the name that the URL has.
  */
-public final class CfsslAuthority implements OutsideAuthority {
+public final class CfsslAuthority implements ExternalAuthority {
     /** Swarm's timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

@@ -25,11 +25,11 @@ public final class RootUpdate {
     /** The options of cfssl's sign call: which profile and which signer to use. */
     private static final Set<String> OPTIONS = Set.of("profile", "label");
 
-    private final OutsideAuthority outside;
+    private final ExternalAuthority outside;
     private final SecureRandom random;
     private final InstantSource clock;
 
-    public RootUpdate(OutsideAuthority outside, SecureRandom random, InstantSource clock) {
+    public RootUpdate(ExternalAuthority outside, SecureRandom random, InstantSource clock) {
         this.outside = outside;
         this.random = random;
         this.clock = clock;

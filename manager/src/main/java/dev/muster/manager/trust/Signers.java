@@ -21,11 +21,11 @@ import java.util.List;
  * has any for that root, because their operators want to see everything that is signed. Any thread; blocks.
  */
 public final class Signers {
-    private final OutsideAuthority outside;
+    private final ExternalAuthority outside;
     private final SecureRandom random;
     private final InstantSource clock;
 
-    public Signers(OutsideAuthority outside, SecureRandom random, InstantSource clock) {
+    public Signers(ExternalAuthority outside, SecureRandom random, InstantSource clock) {
         this.outside = outside;
         this.random = random;
         this.clock = clock;

@@ -48,7 +48,7 @@ public final class ClusterUsage {
     private static final long BYTES_PER_KIB = 1024;
     private static final long BYTES_PER_MIB = 1024 * 1024;
 
-    private final UsageBook own;
+    private final UsageStore own;
     private final LeaderUsage leader;
     private final InstantSource clock;
     private final LongSupplier nanoTime;
@@ -56,7 +56,7 @@ public final class ClusterUsage {
     private final Map<String, Kept<List<Point>>> histories = new LinkedHashMap<>();
     private final Map<TaskUsageHistoryRequest, Kept<TaskUsageHistoryResponse>> taskHistories = new LinkedHashMap<>();
 
-    public ClusterUsage(UsageBook own, LeaderUsage leader, InstantSource clock, LongSupplier nanoTime) {
+    public ClusterUsage(UsageStore own, LeaderUsage leader, InstantSource clock, LongSupplier nanoTime) {
         this.own = own;
         this.leader = leader;
         this.clock = clock;

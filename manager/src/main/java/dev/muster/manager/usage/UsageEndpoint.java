@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 
 /** Serves the usage that nodes have reported here to other managers. Any thread. */
 public final class UsageEndpoint extends UsagesGrpc.UsagesImplBase {
-    private final UsageBook book;
+    private final UsageStore book;
     private final BooleanSupplier leads;
 
     /** @param leads whether nodes talk to this manager */
-    public UsageEndpoint(UsageBook book, BooleanSupplier leads) {
+    public UsageEndpoint(UsageStore book, BooleanSupplier leads) {
         this.book = book;
         this.leads = leads;
     }

@@ -1,6 +1,6 @@
 /**
  * The resource usage of nodes and tasks: processors, memory, disk. Nodes report it with their heartbeats; the leader
- * keeps the last 15 minutes ({@link dev.muster.manager.usage.UsageBook}), in memory only. A new leader begins with an
+ * keeps the last 15 minutes ({@link dev.muster.manager.usage.UsageStore}), in memory only. A new leader begins with an
  * empty book.
  *
  * <p>Code that shows usage, on any manager, asks {@link dev.muster.manager.usage.ClusterUsage}: start reading there.

@@ -104,7 +104,7 @@ public final class Writer {
         var state = proposer.read();
         var refusals = 0;
         for (var attempt = 1; ; attempt++) {
-            var actor = Acting.current();
+            var actor = CurrentActor.current();
             var changes = new ChangeSetBuilder(clock.instant(), origin, actor);
             var result = decision.decide(state, changes);
             if (changes.isEmpty()) {
@@ -149,7 +149,7 @@ public final class Writer {
      */
     public void note(AuditEntry entry) {
         var state = states.current();
-        var actor = Acting.current();
+        var actor = CurrentActor.current();
         var told = Audit.categorized(entry, state).toBuilder();
         actor.ifPresent(told::setActor);
         boolean kept = entry.getCategory() == AuditEntry.Category.ACTION

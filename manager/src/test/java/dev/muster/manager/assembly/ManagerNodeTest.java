@@ -30,7 +30,7 @@ import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
-import dev.muster.manager.access.StrangerLimits;
+import dev.muster.manager.access.AnonymousLimits;
 import dev.muster.manager.control.ControlFailure;
 import dev.muster.pki.Enrollment;
 import dev.muster.pki.EnrollmentFailure;
@@ -382,7 +382,7 @@ class ManagerNodeTest {
         var stranger = stranger();
         try {
             var calls = NodeCaGrpc.newBlockingStub(stranger);
-            for (int i = 0; i < StrangerLimits.MAX_CALLS; i++) {
+            for (int i = 0; i < AnonymousLimits.MAX_CALLS; i++) {
                 assertThat(calls.rootCertificate(RootCertificateRequest.getDefaultInstance())
                                 .getCertificatePem()
                                 .isEmpty())

@@ -15,7 +15,7 @@ import dev.muster.api.RootCa;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.trust.Signers;
 import dev.muster.manager.write.Writer;
 import dev.muster.pki.CertificateAuthority;
@@ -44,7 +44,9 @@ class NodeAdmissionTest {
 
     private final LocalLog log = new LocalLog(new ClusterStates());
     private final NodeAdmission admission = new NodeAdmission(
-            new Writer(log, log.states(), () -> NOW), () -> NOW, new Signers(OutsideAuthority.NONE, RANDOM, () -> NOW));
+            new Writer(log, log.states(), () -> NOW),
+            () -> NOW,
+            new Signers(ExternalAuthority.NONE, RANDOM, () -> NOW));
     private final CertificateAuthority root = CertificateAuthority.create(RANDOM, NOW);
     private final String workerSecret = JoinToken.newSecret(RANDOM);
     private final String managerSecret = JoinToken.newSecret(RANDOM);

@@ -14,7 +14,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Touched;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.trust.RootUpdate;
 import dev.muster.manager.trust.Signers;
 import dev.muster.pki.CertificateAuthority;
@@ -40,8 +40,8 @@ class RootRotationLoopTest {
     private final CertificateAuthority old = CertificateAuthority.create(RANDOM, NOW);
     private final LocalLog log = new LocalLog(new ClusterStates());
     private final RootRotationLoop loop = new RootRotationLoop();
-    private final RootUpdate wishes = new RootUpdate(OutsideAuthority.NONE, RANDOM, () -> NOW);
-    private final Signers signers = new Signers(OutsideAuthority.NONE, RANDOM, () -> NOW);
+    private final RootUpdate wishes = new RootUpdate(ExternalAuthority.NONE, RANDOM, () -> NOW);
+    private final Signers signers = new Signers(ExternalAuthority.NONE, RANDOM, () -> NOW);
 
     @BeforeEach
     void aClusterOfNodes() {

@@ -23,7 +23,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateUserRequest;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
@@ -66,7 +66,7 @@ class AuditTest {
 
     @Test
     void tellsWhoChangedWhatAndNothingOfItsContent() {
-        var id = Acting.as(ANN, () -> create("password"));
+        var id = CurrentActor.as(ANN, () -> create("password"));
 
         var entry = all().getFirst();
         assertThat(entry.toBuilder().clearId().clearMeta().build())
@@ -84,8 +84,8 @@ class AuditTest {
 
     @Test
     void aRemovedObjectKeepsItsName() {
-        Acting.as(ANN, () -> create("password"));
-        Acting.as(
+        CurrentActor.as(ANN, () -> create("password"));
+        CurrentActor.as(
                 ROOT,
                 () -> fixture.control
                         .secrets()
@@ -110,7 +110,7 @@ class AuditTest {
 
     @Test
     void otherThingsAreToldByWhoeverKnowsThem() {
-        Acting.as(ANN, () -> {
+        CurrentActor.as(ANN, () -> {
             fixture.control.audit().note("Login", List.of(), "");
             return ANN;
         });
@@ -134,10 +134,10 @@ class AuditTest {
                 .setRole("admin")
                 .setPublicKey(
                         ByteString.copyFrom(keys.generateKeyPair().getPublic().getEncoded()));
-        Acting.as(ANN, () -> fixture.control.clients().create(request.build()));
+        CurrentActor.as(ANN, () -> fixture.control.clients().create(request.build()));
         assertThat(latest()).isEqualTo("CreateClient client ci | role: admin");
 
-        Acting.as(
+        CurrentActor.as(
                 ANN,
                 () -> fixture.control
                         .clients()
@@ -148,13 +148,14 @@ class AuditTest {
 
     @Test
     void tellsANewRoleFromASignOut() {
-        Acting.as(ANN, () -> fixture.control.invitations().create("bob", "viewer"));
+        CurrentActor.as(ANN, () -> fixture.control.invitations().create("bob", "viewer"));
         assertThat(latest()).isEqualTo("CreateUser user bob | role: viewer");
 
         var bob = UpdateUserRequest.newBuilder().setName("bob");
-        Acting.as(ANN, () -> fixture.control.users().update(bob.setRole("admin").build()));
+        CurrentActor.as(
+                ANN, () -> fixture.control.users().update(bob.setRole("admin").build()));
         assertThat(latest()).isEqualTo("UpdateUser user bob | role: viewer -> admin, signed out everywhere");
-        Acting.as(
+        CurrentActor.as(
                 ANN,
                 () -> fixture.control.users().update(bob.setEndSessions(true).build()));
         assertThat(latest()).isEqualTo("UpdateUser user bob | signed out everywhere");
@@ -171,7 +172,7 @@ class AuditTest {
                 .setAvailability(Availability.AVAILABILITY_DRAIN)
                 .getAnnotationsBuilder()
                 .putLabels("zone", "a");
-        Acting.as(ANN, () -> fixture.control.nodes().update(request.build()));
+        CurrentActor.as(ANN, () -> fixture.control.nodes().update(request.build()));
 
         assertThat(latest()).isEqualTo("UpdateNode node w1 | labels.zone: (none) -> a, availability: active -> drain");
     }
@@ -194,7 +195,7 @@ class AuditTest {
                 .setId("web")
                 .setVersion(service.getMeta().getVersion())
                 .setSpec(spec);
-        Acting.as(ANN, () -> fixture.control.services().update(request.build()));
+        CurrentActor.as(ANN, () -> fixture.control.services().update(request.build()));
 
         assertThat(latest())
                 .isEqualTo("UpdateService service web | image: nginx:1 -> nginx:2, command, deploy.labels.auth,"

@@ -13,7 +13,7 @@ import dev.muster.api.ListAuditRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.LocalConversation;
 import dev.muster.rpc.RpcCode;
@@ -115,7 +115,7 @@ class ContainerCallsTest {
     @Test
     void keepsWhoDoesWhat() {
         var ann = Actor.newBuilder().setName("ann").build();
-        Acting.as(ann, () -> {
+        CurrentActor.as(ann, () -> {
             cluster.control.containers().record(cluster.control.containers().find("web"), "StopContainer", "");
             return ann;
         });

@@ -29,7 +29,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.StoredObjects;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
 import java.security.SecureRandom;
@@ -68,7 +68,7 @@ final class ControlFixture {
             },
             (selector, options, sink) -> {},
             order -> node.get().open(order),
-            OutsideAuthority.NONE,
+            ExternalAuthority.NONE,
             () -> now,
             new Random(7),
             new SecureRandom());

@@ -13,7 +13,7 @@ import dev.muster.api.ListAuditRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
@@ -108,7 +108,7 @@ class ExecsTest {
 
     private Conversation<ExecInput, ExecOutput> open(String task) {
         var order = ExecOrder.newBuilder().setTask(task).addCommand("ls").build();
-        return Acting.as(ANN, () -> cluster.control.execs().open(order));
+        return CurrentActor.as(ANN, () -> cluster.control.execs().open(order));
     }
 
     @ParameterizedTest

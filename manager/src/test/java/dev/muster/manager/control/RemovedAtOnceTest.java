@@ -19,7 +19,7 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +61,7 @@ class RemovedAtOnceTest {
             _ -> {
                 throw new IllegalStateException("nothing is run here");
             },
-            OutsideAuthority.NONE,
+            ExternalAuthority.NONE,
             () -> Instant.EPOCH,
             new Random(7),
             new SecureRandom());

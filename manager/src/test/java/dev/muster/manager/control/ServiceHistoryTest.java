@@ -19,7 +19,7 @@ import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.orchestrator.reaper.RemovalReconciler;
 import dev.muster.manager.orchestrator.reaper.VersionReconciler;
 import dev.muster.manager.state.Touched;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,7 @@ class ServiceHistoryTest {
     @Test
     void tellsWhoChangedWhichField() {
         fixture.service(spec("web", "nginx:1"));
-        Acting.as(ANN, () -> {
+        CurrentActor.as(ANN, () -> {
             update(spec("web", "nginx:2"));
             return ANN;
         });

@@ -12,7 +12,7 @@ import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
 import dev.muster.api.StackSpec;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.stack.StackTexts;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,7 @@ class StackRecordsTest {
     }
 
     private void apply(String who, ApplyStackRequest.Builder request) {
-        Acting.as(
+        CurrentActor.as(
                 Actor.newBuilder().setName(who).build(),
                 () -> fixture.control.stacks().apply(request.build()));
     }

@@ -23,7 +23,7 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ class ActionsTest {
             _ -> {
                 throw ControlFailure.unavailable("there are no containers");
             },
-            OutsideAuthority.NONE,
+            ExternalAuthority.NONE,
             () -> Simulation.START,
             new Random(1),
             new SecureRandom());

@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.http.Router;
 import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.access.HttpAccess;
-import dev.muster.manager.dashboard.view.Standing;
+import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.faults.Quiet;
 import dev.muster.manager.simulation.scale.Figure;
@@ -11,7 +11,7 @@ import dev.muster.manager.simulation.scale.LargeCluster;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
-import dev.muster.manager.usage.UsageBook;
+import dev.muster.manager.usage.UsageStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -65,18 +65,18 @@ public final class DashboardMain {
 
     private static void measure(ClusterState state, int nodes) throws IOException {
         var now = new AtomicReference<>(Simulation.START);
-        var sight = new Sight(
+        var context = new DashboardContext(
                 () -> state,
-                new ClusterUsage(new UsageBook(() -> 0), LeaderUsage.NOBODY, now::get, () -> 0),
+                new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, now::get, () -> 0),
                 Map::of,
                 () -> {
                     throw new IllegalStateException("nothing is changed here");
                 },
                 "n0",
-                () -> Standing.Contact.led("n0"),
+                () -> Freshness.Contact.led("n0"),
                 now::get);
         var router = new Router(HttpAccess.ofRoot())
-                .add("GET", "/view/{page...}", new Pages(new Glance(sight), sight)::send);
+                .add("GET", "/view/{page...}", new Pages(new PageCache(context), context)::send);
         var threads = ManagementFactory.getThreadMXBean();
         for (String page : PAGES) {
             long[] nanos = new long[ROUNDS];

@@ -9,15 +9,15 @@ import dev.muster.api.User;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
-import dev.muster.manager.dashboard.session.People;
 import dev.muster.manager.dashboard.session.Sessions;
-import dev.muster.manager.dashboard.view.Standing;
+import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
-import dev.muster.manager.usage.UsageBook;
+import dev.muster.manager.usage.UsageStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -36,19 +36,19 @@ class DashboardTest {
     private Instant now = Simulation.START;
     private final Sessions sessions = new Sessions(() -> secret, cluster::state, this::now);
     private final Dashboard site = new Dashboard(
-            new Sight(
+            new DashboardContext(
                     cluster::state,
-                    new ClusterUsage(new UsageBook(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0),
+                    new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0),
                     Map::of,
                     () -> {
                         throw ControlFailure.unavailable("no majority of managers answers");
                     },
                     "node1",
-                    () -> Standing.Contact.led("node1"),
+                    () -> Freshness.Contact.led("node1"),
                     this::now),
             codes,
             sessions,
-            new People(sessions, Optional.empty()),
+            new Identities(sessions, Optional.empty()),
             Optional.empty(),
             new SecureRandom());
 
@@ -231,7 +231,8 @@ class DashboardTest {
                         .setRole("viewer")
                         .setPassword("correct horse battery")
                         .build());
-        cut.contact = new Standing.Contact("n1", Optional.of(cut.now), 1, 3, Set.of(), "2 of 3 managers do not answer");
+        cut.contact =
+                new Freshness.Contact("n1", Optional.of(cut.now), 1, 3, Set.of(), "2 of 3 managers do not answer");
         long version = cut.state().version();
         Dashboard alone = cut.manager();
         var login = Managers.ask(

@@ -7,13 +7,13 @@ import dev.muster.api.Actor;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.manager.dashboard.view.Moment;
+import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PlanView;
 import dev.muster.manager.dashboard.view.StackView;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.usage.UsageView;
-import dev.muster.manager.write.Acting;
+import dev.muster.manager.write.CurrentActor;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +55,7 @@ class DeploymentTest {
     private void addService() {
         var spec = Specs.service("shop_new");
         spec.getAnnotationsBuilder().putLabels("com.docker.stack.namespace", "shop");
-        Acting.as(
+        CurrentActor.as(
                 BOB,
                 () -> cluster.control
                         .services()
@@ -77,9 +77,10 @@ class DeploymentTest {
     @Test
     void norIsItRemovedWithItsStack() {
         deploy(preview());
-        var shown = new HashMap<>(StackView.of(Moment.of(cluster.state(), UsageView.NOTHING, cluster.now), "shop", true)
-                .orElseThrow()
-                .fields());
+        var shown =
+                new HashMap<>(StackView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now), "shop", true)
+                        .orElseThrow()
+                        .fields());
         shown.put("name", "shop");
         addService();
         var actions = new StackActions(() -> cluster.control).byName();
@@ -100,7 +101,7 @@ class DeploymentTest {
                 .setVersion(web().getMeta().getVersion())
                 .setSpec(spec)
                 .build();
-        Acting.as(BOB, () -> cluster.control.services().update(update));
+        CurrentActor.as(BOB, () -> cluster.control.services().update(update));
         assertThatThrownBy(() -> deploy(plan)).hasMessageContaining("changed by bob");
 
         var renewed = preview();

@@ -18,16 +18,16 @@ import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ControlFailure;
 import dev.muster.manager.control.ImageResolver;
-import dev.muster.manager.dashboard.view.Standing;
+import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
-import dev.muster.manager.usage.UsageBook;
+import dev.muster.manager.usage.UsageStore;
 import dev.muster.rpc.Responses;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -62,17 +62,17 @@ class LogLinesTest {
             _ -> {
                 throw ControlFailure.unavailable("there are no containers");
             },
-            OutsideAuthority.NONE,
+            ExternalAuthority.NONE,
             () -> Simulation.START,
             new Random(1),
             new SecureRandom());
-    private final LogLines lines = new LogLines(new Sight(
+    private final LogLines lines = new LogLines(new DashboardContext(
             states::current,
-            new ClusterUsage(new UsageBook(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0),
+            new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0),
             Map::of,
             () -> control,
             "node1",
-            () -> Standing.Contact.led("node1"),
+            () -> Freshness.Contact.led("node1"),
             () -> Simulation.START));
 
     @BeforeEach
@@ -194,7 +194,7 @@ class LogLinesTest {
         live.add(flood.build());
         assertThat(texts(parsed(ask("follow=1")))).hasSize(2000);
 
-        var second = new Flood(2);
+        var second = new LineRateLimit(2);
         assertThat(List.of(second.lets(Simulation.START), second.lets(Simulation.START), second.lets(Simulation.START)))
                 .containsExactly(true, true, false);
         assertThat(second.takeLeftOut(Simulation.START)).isZero();

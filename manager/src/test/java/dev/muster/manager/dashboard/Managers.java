@@ -6,20 +6,20 @@ import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ImageResolver;
 import dev.muster.manager.dashboard.openid.OpenId;
+import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
-import dev.muster.manager.dashboard.session.People;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.session.TrustedProxy;
-import dev.muster.manager.dashboard.view.Standing;
+import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
-import dev.muster.manager.usage.UsageBook;
+import dev.muster.manager.usage.UsageStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -36,7 +36,7 @@ final class Managers {
     final Sessions sessions;
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
-    Standing.Contact contact = Standing.Contact.led("n1");
+    Freshness.Contact contact = Freshness.Contact.led("n1");
 
     final Control control = Control.of(
             log,
@@ -46,7 +46,7 @@ final class Managers {
             _ -> {
                 throw new IllegalStateException("nothing runs here");
             },
-            OutsideAuthority.NONE,
+            ExternalAuthority.NONE,
             this::now,
             new Random(7),
             new SecureRandom());
@@ -82,9 +82,9 @@ final class Managers {
         Sessions own = sessions();
         var random = new SecureRandom();
         return new Dashboard(
-                new Sight(
+                new DashboardContext(
                         this::state,
-                        new ClusterUsage(new UsageBook(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0),
+                        new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0),
                         Map::of,
                         () -> control,
                         "host",
@@ -92,7 +92,7 @@ final class Managers {
                         this::now),
                 codes,
                 own,
-                new People(own, proxy),
+                new Identities(own, proxy),
                 provider.map(settings -> new OpenId(settings, own::seal, random, this::now)),
                 random);
     }

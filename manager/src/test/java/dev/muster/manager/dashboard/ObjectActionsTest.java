@@ -17,7 +17,7 @@ import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.ImageResolver;
-import dev.muster.manager.dashboard.view.Standing;
+import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -25,10 +25,10 @@ import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
-import dev.muster.manager.usage.UsageBook;
+import dev.muster.manager.usage.UsageStore;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
 import dev.muster.rpc.Conversation;
@@ -61,22 +61,22 @@ class ObjectActionsTest {
                 asked.add(order);
                 return new Answered();
             },
-            OutsideAuthority.NONE,
+            ExternalAuthority.NONE,
             () -> Simulation.START,
             new Random(1),
             new SecureRandom());
-    private final Sight sight = new Sight(
+    private final DashboardContext context = new DashboardContext(
             states::current,
-            new ClusterUsage(new UsageBook(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0),
+            new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0),
             Map::of,
             () -> control,
             "node1",
-            () -> Standing.Contact.led("node1"),
+            () -> Freshness.Contact.led("node1"),
             () -> Simulation.START);
-    private final Glance glance = new Glance(sight);
-    private final Router router = new Actions(() -> control, glance::forget)
+    private final PageCache cache = new PageCache(context);
+    private final Router router = new Actions(() -> control, cache::forget)
             .addTo(new Router(HttpAccess.ofRoot()))
-            .add("GET", "/view/{page...}", new Pages(glance, sight)::send);
+            .add("GET", "/view/{page...}", new Pages(cache, context)::send);
 
     /** A node that does whatever it is told. */
     private static final class Answered implements Conversation<ExecInput, ExecOutput> {

@@ -9,7 +9,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
-import dev.muster.manager.dashboard.view.Moment;
+import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PlanView.Field;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.Timeline;
@@ -52,7 +52,7 @@ class ServiceFormsTest {
     }
 
     private ServiceView view() {
-        return ServiceView.of(Moment.of(cluster.state(), UsageView.NOTHING, cluster.now), "db", _ -> Map.of())
+        return ServiceView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now), "db", _ -> Map.of())
                 .orElseThrow();
     }
 

@@ -80,11 +80,11 @@ public final class DispatcherDriver implements AutoCloseable {
         return dispatcher.register(nodeId, address, request, outlet(stream)).id();
     }
 
-    private static LatestOutlet<SessionMessage> outlet(SessionStream stream) {
+    private static LatestOnlyStream<SessionMessage> outlet(SessionStream stream) {
         var call = new FakeStream<SessionMessage>();
         call.onSent = stream::told;
         call.onFailure = cause -> stream.ended(Status.fromThrowable(cause));
-        var outlet = LatestOutlet.to(call);
+        var outlet = LatestOnlyStream.to(call);
         stream.opened(call.onCancel);
         return outlet;
     }

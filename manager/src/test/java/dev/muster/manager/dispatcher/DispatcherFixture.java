@@ -36,7 +36,7 @@ final class DispatcherFixture {
         private FakeAgent(String nodeId) {
             this.nodeId = nodeId;
             session = dispatcher.register(
-                    nodeId, "192.168.0." + nodeId.substring(4), request(nodeId), LatestOutlet.to(stream));
+                    nodeId, "192.168.0." + nodeId.substring(4), request(nodeId), LatestOnlyStream.to(stream));
             dispatcher.passUpdates();
             feed = dispatcher.openFeed(session, List.of());
             take();

@@ -172,7 +172,7 @@ class DispatcherTest {
     void aNodeWhoseAgentHasGoneIsDisconnectedThenDown() {
         var agent = fixture.agent("node1");
         agent.stream.onCancel.run();
-        fixture.pass(Visits.BLIP.minusNanos(1));
+        fixture.pass(AgentConnections.BLIP.minusNanos(1));
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);
 
         fixture.pass(Duration.ofNanos(1));
@@ -183,10 +183,10 @@ class DispatcherTest {
         fixture.pass(Duration.ofSeconds(1));
         assertThat(cluster.state().version()).as("said once").isEqualTo(version);
 
-        fixture.pass(PERIOD.multipliedBy(3).minus(Visits.BLIP).minusSeconds(1));
+        fixture.pass(PERIOD.multipliedBy(3).minus(AgentConnections.BLIP).minusSeconds(1));
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_DOWN);
         assertThat(status("node1").getMessage()).isEqualTo("heartbeat failure");
-        fixture.pass(Visits.BLIP);
+        fixture.pass(AgentConnections.BLIP);
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_DOWN);
     }
 
@@ -194,11 +194,11 @@ class DispatcherTest {
     void anAgentThatIsBackSoonHasNotBeenAway() {
         var agent = fixture.agent("node1");
         agent.stream.onCancel.run();
-        fixture.pass(Visits.BLIP.minusNanos(1));
+        fixture.pass(AgentConnections.BLIP.minusNanos(1));
         fixture.agent("node1");
         long version = cluster.state().version();
 
-        fixture.pass(Visits.BLIP);
+        fixture.pass(AgentConnections.BLIP);
 
         assertThat(cluster.state().version()).isEqualTo(version);
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);
@@ -206,15 +206,15 @@ class DispatcherTest {
 
     @Test
     void theEndOfAnEarlierVisitIsNoticedLateAndSaysNothing() {
-        var visits = new Visits(fixture.nanos::get);
+        var visits = new AgentConnections(fixture.nanos::get);
         long first = visits.begin("node1");
         long second = visits.begin("node1");
         visits.end("node1", first);
-        fixture.nanos.addAndGet(Visits.BLIP.toNanos());
+        fixture.nanos.addAndGet(AgentConnections.BLIP.toNanos());
         assertThat(visits.missed()).isEmpty();
 
         visits.end("node1", second);
-        fixture.nanos.addAndGet(Visits.BLIP.toNanos());
+        fixture.nanos.addAndGet(AgentConnections.BLIP.toNanos());
         assertThat(visits.missed()).containsExactly("node1");
     }
 
@@ -242,7 +242,8 @@ class DispatcherTest {
                 "node3",
                 node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN).setMessage("gone"));
         var next = fixture.dispatcher(cluster.log);
-        next.register("node1", "192.168.0.1", DispatcherFixture.request("node1"), LatestOutlet.to(new FakeStream<>()));
+        next.register(
+                "node1", "192.168.0.1", DispatcherFixture.request("node1"), LatestOnlyStream.to(new FakeStream<>()));
         next.markUnheard();
 
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);
@@ -275,7 +276,7 @@ class DispatcherTest {
                                     "node1",
                                     "192.168.0.1",
                                     DispatcherFixture.request("node1"),
-                                    LatestOutlet.to(new FakeStream<>()));
+                                    LatestOnlyStream.to(new FakeStream<>()));
                 }
                 return cluster.log.propose(changeSets);
             }

@@ -72,7 +72,7 @@ class TablePartsTest {
     }
 
     private List<AssignmentsMessage> sent(NetworkTable table, KnownTables known) {
-        var set = new WholeSet(List.of(), known.messages());
+        var set = new FullAssignments(List.of(), known.messages());
         set.add("net", table);
         return AssignmentMessages.numbered(AssignmentsMessage.Type.COMPLETE, set.messages(), generations);
     }

@@ -18,7 +18,7 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.URLEncoder;
@@ -73,7 +73,7 @@ class ClusterRoutesTest {
                 _ -> {
                     throw new IllegalStateException("nothing is run here");
                 },
-                OutsideAuthority.NONE,
+                ExternalAuthority.NONE,
                 () -> NOW,
                 new Random(7),
                 new SecureRandom());

@@ -1,8 +1,8 @@
 package dev.muster.manager.metrics;
 
-import static dev.muster.manager.metrics.ClusterFiguresTest.node;
-import static dev.muster.manager.metrics.ClusterFiguresTest.service;
-import static dev.muster.manager.metrics.ClusterFiguresTest.task;
+import static dev.muster.manager.metrics.ClusterMetricsTest.node;
+import static dev.muster.manager.metrics.ClusterMetricsTest.service;
+import static dev.muster.manager.metrics.ClusterMetricsTest.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

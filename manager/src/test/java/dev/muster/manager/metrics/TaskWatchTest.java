@@ -1,7 +1,7 @@
 package dev.muster.manager.metrics;
 
-import static dev.muster.manager.metrics.ClusterFiguresTest.service;
-import static dev.muster.manager.metrics.ClusterFiguresTest.task;
+import static dev.muster.manager.metrics.ClusterMetricsTest.service;
+import static dev.muster.manager.metrics.ClusterMetricsTest.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
@@ -83,7 +83,7 @@ class TaskWatchTest {
     void aTaskWhoseNodeIsLostHasFailedAndOneThatWasToldToStopHasNot() {
         var onLostNode = RUNNING.toBuilder().setNodeId("w").build();
         var lost = new ClusterStateBuilder()
-                .put(ClusterFiguresTest.node("w", NodeRole.ROLE_WORKER, NodeState.NODE_DOWN))
+                .put(ClusterMetricsTest.node("w", NodeRole.ROLE_WORKER, NodeState.NODE_DOWN))
                 .put(service("web", "", 1))
                 .put(onLostNode)
                 .build();

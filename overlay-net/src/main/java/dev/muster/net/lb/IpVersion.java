@@ -1,7 +1,7 @@
 package dev.muster.net.lb;
 
+import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
-import dev.muster.net.plan.Ipv6Twin;
 import java.util.function.Function;
 
 /** The words of nftables that differ between IPv4 and IPv6, and the addresses that a table uses. */
@@ -9,7 +9,7 @@ final class IpVersion {
     static final IpVersion V4 = new IpVersion("ip", "ipv4_addr", Ipv4::toString);
 
     /** IPv6 with the twins that published ports use. */
-    static final IpVersion V6 = ipv6(address -> new Ipv6Twin(address).toString());
+    static final IpVersion V6 = ipv6(address -> new DerivedIpv6(address).toString());
 
     /** The family of tables, which is also the prefix of header fields. */
     final String family;

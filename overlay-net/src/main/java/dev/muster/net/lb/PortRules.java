@@ -59,7 +59,7 @@ record PortRules(IpVersion version, String name) {
                         version.addressType,
                         ingressLink,
                         elsewhere,
-                        SecondChance.chains(version, "iifname \"" + ingressLink + "\" "),
+                        RetryChains.chains(version, "iifname \"" + ingressLink + "\" "),
                         SlotsText.map(version, SELECTOR));
     }
 

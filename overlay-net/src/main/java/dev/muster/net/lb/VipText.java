@@ -60,7 +60,7 @@ record VipText(IpVersion version) implements WrittenTable.Text<State> {
                         version.addressType,
                         SlotsText.map(version, selector()),
                         version.equals(IpVersion.V4) ? WITH_GAPS : "",
-                        SecondChance.chains(version, ""),
+                        RetryChains.chains(version, ""),
                         version.text(state.node()),
                         elements(new State(state.node(), Balance.empty(), Set.of()), state));
     }

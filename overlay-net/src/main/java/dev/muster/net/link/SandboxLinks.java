@@ -92,8 +92,8 @@ public final class SandboxLinks {
     /** Lets the container answer clients that come over IPv6 by this link. */
     public void answerIpv6(int position, InterfaceAddress address, Ipv4 gateway, int table) {
         if (Ipv6Requests.enable(name(position))) {
-            requests.add(TwinRequests.address(index(position), address));
-            requests.addAll(TwinRequests.wayBack(index(position), address.address(), gateway, table));
+            requests.add(DerivedIpv6Requests.address(index(position), address));
+            requests.addAll(DerivedIpv6Requests.wayBack(index(position), address.address(), gateway, table));
         }
     }
 

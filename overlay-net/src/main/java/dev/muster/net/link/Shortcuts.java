@@ -82,11 +82,7 @@ public final class Shortcuts implements AutoCloseable {
             int notes = Bpf.map(Bpf.ARRAY_PER_PROCESSOR, Integer.BYTES, ShortcutPrograms.NOTE_BYTES, 1);
             try {
                 maps = new Maps(
-                        Bpf.map(
-                                Bpf.FORGETFUL_HASH,
-                                ShortcutPrograms.FLOW_BYTES,
-                                ShortcutPrograms.WAY_BYTES,
-                                MAX_FLOWS),
+                        Bpf.map(Bpf.FORGETFUL_HASH, ShortcutPrograms.FLOW_BYTES, ShortcutPrograms.WAY_BYTES, MAX_FLOWS),
                         notes);
             } catch (KernelException e) {
                 Libc.close(notes);

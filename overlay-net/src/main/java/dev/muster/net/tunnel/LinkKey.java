@@ -32,7 +32,7 @@ final class LinkKey {
     }
 
     /** The key of an earlier daemon, or a new one. */
-    static LinkKey open(Path file, Shift now, RandomGenerator random) {
+    static LinkKey open(Path file, ActiveLink now, RandomGenerator random) {
         var key = new LinkKey(file);
         try {
             var saved = ByteBuffer.wrap(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
@@ -60,7 +60,7 @@ final class LinkKey {
     }
 
     /** Announces a new key, once per shift. */
-    void renew(Shift now, RandomGenerator random) {
+    void renew(ActiveLink now, RandomGenerator random) {
         if (madeInShift != now.number() && Arrays.equals(used, newest)) {
             keep(used, draw(random), now.number());
         }

@@ -72,8 +72,8 @@ public final class Tunnels implements AutoCloseable {
 
     /** Reads or makes the keys: other nodes need them as soon as there is an encrypted network. */
     public void start() {
-        for (int link = 0; link < Shift.LINKS; link++) {
-            keys.add(LinkKey.open(keyFile(place.runDir, link), Shift.at(clock.instant()), random));
+        for (int link = 0; link < ActiveLink.LINKS; link++) {
+            keys.add(LinkKey.open(keyFile(place.runDir, link), ActiveLink.at(clock.instant()), random));
             names.add(place.prefix + "w" + link + place.underlay.address().hex());
         }
         announce();
@@ -92,7 +92,7 @@ public final class Tunnels implements AutoCloseable {
     public static void destroy(Path runDir, NamespacePins pins) {
         TunnelLinks.remove(pins);
         try {
-            for (int link = 0; link < Shift.LINKS; link++) {
+            for (int link = 0; link < ActiveLink.LINKS; link++) {
                 Files.deleteIfExists(keyFile(runDir, link));
             }
         } catch (IOException e) {
@@ -104,7 +104,7 @@ public final class Tunnels implements AutoCloseable {
     public NetlinkSocket socket() {
         var open = links == null ? TunnelLinks.open(pins) : links;
         links = open;
-        if (configured.size() < Shift.LINKS) {
+        if (configured.size() < ActiveLink.LINKS) {
             mend();
         }
         return open.socket();
@@ -135,13 +135,13 @@ public final class Tunnels implements AutoCloseable {
         if (open == null) {
             return false;
         }
-        var shift = Shift.at(clock.instant());
+        var shift = ActiveLink.at(clock.instant());
         if (shift.inTheMiddle()) {
             keys.get(shift.resting()).renew(shift, random);
         }
         var missing = open.keepOnly(names);
         missing.forEach(configured::remove);
-        for (int link = 0; link < Shift.LINKS; link++) {
+        for (int link = 0; link < ActiveLink.LINKS; link++) {
             var name = names.get(link);
             var settings = settings(link);
             if (missing.contains(name)) {
@@ -189,7 +189,7 @@ public final class Tunnels implements AutoCloseable {
 
     private void announce() {
         var said = NodeNetwork.newBuilder();
-        for (int link = 0; link < Shift.LINKS; link++) {
+        for (int link = 0; link < ActiveLink.LINKS; link++) {
             said.addTunnelKeysBuilder()
                     .setLink(link)
                     .setPublicKey(keys.get(link).announced());

@@ -9,7 +9,7 @@ import dev.muster.api.TmpfsOptions;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.SyntaxFailure;
-import dev.muster.stack.load.Surroundings;
+import dev.muster.stack.load.LoadContext;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +25,9 @@ final class ComposeContainer {
     private static final String SHARED_MEMORY = "/dev/shm";
     private static final int MAX_PROFILE_BYTES = 1 << 20;
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
 
-    ComposeContainer(Surroundings surroundings) {
+    ComposeContainer(LoadContext surroundings) {
         this.surroundings = surroundings;
     }
 
@@ -99,7 +99,7 @@ final class ComposeContainer {
             privileges.setSeccompProfile(
                     ByteString.copyFrom(surroundings.files().read(file, MAX_PROFILE_BYTES)));
         } catch (IOException failure) {
-            surroundings.problems().add(written.at(), "service " + service + ": " + Surroundings.reason(file, failure));
+            surroundings.problems().add(written.at(), "service " + service + ": " + LoadContext.reason(file, failure));
         }
     }
 

@@ -5,14 +5,14 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceSpec;
 import dev.muster.stack.document.Value;
-import dev.muster.stack.load.Surroundings;
+import dev.muster.stack.load.LoadContext;
 
 /** A service's {@code network_mode}, which stock stack files ignore. */
 final class NetworkModes {
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
 
-    NetworkModes(Surroundings surroundings) {
+    NetworkModes(LoadContext surroundings) {
         this.surroundings = surroundings;
     }
 

@@ -11,7 +11,7 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
-import dev.muster.stack.load.Surroundings;
+import dev.muster.stack.load.LoadContext;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -27,11 +27,11 @@ final class ObjectConverter {
     private static final String OVERLAY = "overlay";
 
     private final Namespace namespace;
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
     private final Problems problems;
     private final List<String> warnings;
 
-    ObjectConverter(Namespace namespace, Surroundings surroundings) {
+    ObjectConverter(Namespace namespace, LoadContext surroundings) {
         this.namespace = namespace;
         this.surroundings = surroundings;
         this.problems = surroundings.problems();

@@ -21,7 +21,7 @@ import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.Capabilities;
 import dev.muster.stack.grammar.ExtraHost;
-import dev.muster.stack.load.Surroundings;
+import dev.muster.stack.load.LoadContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,7 @@ final class ServiceConverter {
 
     private final Namespace namespace;
     private final Value.Mapping stack;
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
     private final Problems problems;
     private final DeployConverter deploys;
     private final VolumeConverter volumes;
@@ -53,9 +53,9 @@ final class ServiceConverter {
     private final Optional<Dependencies> dependencies;
 
     /** Empty for stock stack files too. */
-    private final Optional<FurtherNames> names;
+    private final Optional<ExtraAliases> names;
 
-    ServiceConverter(Namespace namespace, Value.Mapping stack, Surroundings surroundings) {
+    ServiceConverter(Namespace namespace, Value.Mapping stack, LoadContext surroundings) {
         this.namespace = namespace;
         this.stack = stack;
         this.surroundings = surroundings;
@@ -63,7 +63,7 @@ final class ServiceConverter {
         this.dependencies = surroundings.dialect() == Dialect.COMPOSE
                 ? Optional.of(new Dependencies(namespace, stack, surroundings.warnings()))
                 : Optional.empty();
-        this.names = dependencies.map(_ -> new FurtherNames(stack, surroundings.warnings()));
+        this.names = dependencies.map(_ -> new ExtraAliases(stack, surroundings.warnings()));
         this.deploys = new DeployConverter(problems);
         this.volumes = new VolumeConverter(
                 namespace, stack.mapping("volumes").orElse(Value.Mapping.empty(stack.at())), problems);

@@ -5,7 +5,7 @@ import dev.muster.api.StackSpec;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Position;
 import dev.muster.stack.document.Value;
-import dev.muster.stack.load.Surroundings;
+import dev.muster.stack.load.LoadContext;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,9 +17,9 @@ import java.util.TreeSet;
 public final class StackConverter {
 
     private final Namespace namespace;
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
 
-    public StackConverter(String stack, Surroundings surroundings) {
+    public StackConverter(String stack, LoadContext surroundings) {
         this.namespace = new Namespace(stack);
         this.surroundings = surroundings;
     }

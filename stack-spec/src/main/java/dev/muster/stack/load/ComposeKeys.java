@@ -19,14 +19,14 @@ final class ComposeKeys {
 
     private static final long DEFAULT_PERIOD_MICROS = 100_000;
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
 
-    private ComposeKeys(Surroundings surroundings) {
+    private ComposeKeys(LoadContext surroundings) {
         this.surroundings = surroundings;
     }
 
     /** The merged stack, with the keys of stack files. */
-    static Value.Mapping normal(Value.Mapping stack, Surroundings surroundings) {
+    static Value.Mapping normal(Value.Mapping stack, LoadContext surroundings) {
         var keys = new ComposeKeys(surroundings);
         return stack.change(
                         "services",

@@ -35,8 +35,7 @@ final class EnvFileFormats {
      * @param format empty for the short form
      * @param known the variables that values may use
      */
-    static Reading read(
-            String file, byte[] bytes, String format, Map<String, String> known, Surroundings surroundings) {
+    static Reading read(String file, byte[] bytes, String format, Map<String, String> known, LoadContext surroundings) {
         var raw = new Attempt(true, file, bytes, known);
         if (format.equals("raw") || surroundings.dialect() == Dialect.SWARM) {
             return raw.take(surroundings);
@@ -97,7 +96,7 @@ final class EnvFileFormats {
                     : DotEnv.read(file, bytes, known, problems, warnings);
         }
 
-        Reading take(Surroundings surroundings) {
+        Reading take(LoadContext surroundings) {
             problems.all().forEach(surroundings.problems()::add);
             surroundings.warn(warnings);
             return new Reading(variables, raw);

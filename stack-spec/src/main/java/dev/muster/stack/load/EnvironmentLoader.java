@@ -21,9 +21,9 @@ final class EnvironmentLoader {
 
     private static final int MAX_BYTES = 1 << 20;
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
 
-    EnvironmentLoader(Surroundings surroundings) {
+    EnvironmentLoader(LoadContext surroundings) {
         this.surroundings = surroundings;
     }
 
@@ -92,7 +92,7 @@ final class EnvironmentLoader {
             surroundings.problems().add(at, "env file " + path + " is larger than " + MAX_BYTES + " bytes");
         } catch (IOException failure) {
             if (required || !(failure instanceof NoSuchFileException)) {
-                surroundings.problems().add(at, Surroundings.reason(path, failure));
+                surroundings.problems().add(at, LoadContext.reason(path, failure));
             }
         }
         return Optional.empty();

@@ -83,13 +83,13 @@ final class Extension {
                 .orElse(Value.Mapping.empty(file.document().at()));
     }
 
-    private Optional<Loaded> load(Surroundings from, String path, Position at) {
+    private Optional<Loaded> load(LoadContext from, String path, Position at) {
         String absolute = from.absolute(path);
         Optional<Loaded> known = files.get(absolute);
         if (known != null) {
             return known;
         }
-        Surroundings there = from.in(StackLoader.parent(absolute), from.variables());
+        LoadContext there = from.in(StackLoader.parent(absolute), from.variables());
         Optional<Loaded> loaded =
                 from.source(path, at).flatMap(source -> new FileLoader(there, interpolate).load(source));
         files.put(absolute, loaded);
@@ -107,7 +107,7 @@ final class Extension {
     }
 
     /** Makes the paths of env files absolute: they are relative to the file that names them. */
-    private static Value.Mapping withAbsoluteEnvFiles(Value.Mapping service, Surroundings there) {
+    private static Value.Mapping withAbsoluteEnvFiles(Value.Mapping service, LoadContext there) {
         return service.change(
                 "env_file",
                 all -> new Value.Sequence(

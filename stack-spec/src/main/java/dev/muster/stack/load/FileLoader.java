@@ -22,16 +22,16 @@ final class FileLoader {
     private static final Map<String, String> KINDS =
             Map.of("networks", "network", "volumes", "volume", "secrets", "secret", "configs", "config");
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
     private final boolean interpolate;
 
-    FileLoader(Surroundings surroundings, boolean interpolate) {
+    FileLoader(LoadContext surroundings, boolean interpolate) {
         this.surroundings = surroundings;
         this.interpolate = interpolate;
     }
 
     /** A file in the long form, before its services extend others and take their variables from env files. */
-    record Loaded(Value.Mapping document, Replacements replacements, Surroundings surroundings) {}
+    record Loaded(Value.Mapping document, Replacements replacements, LoadContext surroundings) {}
 
     /** Loads a file; empty if problems were added to the surroundings. */
     Optional<Loaded> load(StackLoader.Source source) {

@@ -44,7 +44,7 @@ public final class FileMerge {
         this.literal = literal;
     }
 
-    public static Value.Mapping merge(Value.Mapping earlier, Value.Mapping later, Surroundings surroundings) {
+    public static Value.Mapping merge(Value.Mapping earlier, Value.Mapping later, LoadContext surroundings) {
         return new FileMerge(surroundings.warnings(), surroundings.dialect() == Dialect.COMPOSE).merge(earlier, later);
     }
 

@@ -34,7 +34,7 @@ final class Inclusion {
     }
 
     /** The document with the objects of the included stacks added. */
-    Value.Mapping resolve(Value.Mapping document, Surroundings surroundings) {
+    Value.Mapping resolve(Value.Mapping document, LoadContext surroundings) {
         Value.Mapping result = document.without("include");
         for (Value item : document.items("include")) {
             Optional<Value.Mapping> included = include(item, surroundings);
@@ -45,7 +45,7 @@ final class Inclusion {
         return result;
     }
 
-    private Optional<Value.Mapping> include(Value item, Surroundings surroundings) {
+    private Optional<Value.Mapping> include(Value item, LoadContext surroundings) {
         Value.Mapping entry = item instanceof Value.Mapping mapping
                 ? mapping
                 : Value.Mapping.empty(item.at()).with("path", item);
@@ -71,11 +71,11 @@ final class Inclusion {
         String directory = entry.text("project_directory").isEmpty()
                 ? StackLoader.parent(surroundings.absolute(paths.getFirst()))
                 : surroundings.absolute(entry.text("project_directory"));
-        Surroundings there = surroundings.in(directory, variables(entry, directory, surroundings));
+        LoadContext there = surroundings.in(directory, variables(entry, directory, surroundings));
         return new StackLoader(there, interpolate, new Inclusion(interpolate, further, files)).merge(sources);
     }
 
-    private static Variables variables(Value.Mapping entry, String directory, Surroundings surroundings) {
+    private static Variables variables(Value.Mapping entry, String directory, LoadContext surroundings) {
         Optional<Value> named = entry.find("env_file");
         return named.isPresent()
                 ? surroundings
@@ -90,7 +90,7 @@ final class Inclusion {
     }
 
     private static Value.Mapping add(
-            Value.Mapping included, Value.Mapping document, Position at, Surroundings surroundings) {
+            Value.Mapping included, Value.Mapping document, Position at, LoadContext surroundings) {
         Value.Mapping result = document;
         for (String section : SECTIONS) {
             Map<String, Value.Field> entries = new LinkedHashMap<>(

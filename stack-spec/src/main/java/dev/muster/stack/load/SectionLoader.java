@@ -13,9 +13,9 @@ final class SectionLoader {
     /** Where the content of a secret or config may come from. */
     private static final List<String> SOURCES = List.of("driver", "file", "environment", "content");
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
 
-    SectionLoader(Surroundings surroundings) {
+    SectionLoader(LoadContext surroundings) {
         this.surroundings = surroundings;
     }
 

@@ -29,10 +29,10 @@ final class ServiceLoader {
     private static final List<String> HEALTH_DURATIONS =
             List.of("interval", "timeout", "start_period", "start_interval");
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
     private final VolumeLoader volumes;
 
-    ServiceLoader(Surroundings surroundings) {
+    ServiceLoader(LoadContext surroundings) {
         this.surroundings = surroundings;
         this.volumes = new VolumeLoader(surroundings);
     }

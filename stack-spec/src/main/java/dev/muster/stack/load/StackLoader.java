@@ -14,15 +14,15 @@ import java.util.Set;
  */
 public final class StackLoader {
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
     private final boolean interpolate;
     private final Inclusion inclusion;
 
-    public StackLoader(Surroundings surroundings, boolean interpolate) {
+    public StackLoader(LoadContext surroundings, boolean interpolate) {
         this(surroundings, interpolate, new Inclusion(interpolate));
     }
 
-    StackLoader(Surroundings surroundings, boolean interpolate, Inclusion inclusion) {
+    StackLoader(LoadContext surroundings, boolean interpolate, Inclusion inclusion) {
         this.surroundings = surroundings;
         this.interpolate = interpolate;
         this.inclusion = inclusion;

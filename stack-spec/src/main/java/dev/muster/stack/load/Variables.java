@@ -40,7 +40,7 @@ public final class Variables {
     }
 
     /** Adds the variables of these files. Later files override earlier ones. */
-    public Variables with(List<String> paths, Surroundings surroundings) {
+    public Variables with(List<String> paths, LoadContext surroundings) {
         var warnings = new Problems();
         Variables result = with(paths, surroundings.files(), surroundings.problems(), warnings);
         surroundings.warn(warnings);
@@ -62,7 +62,7 @@ public final class Variables {
                 DotEnv.read(path, bytes, known, problems, warnings)
                         .forEach(variable -> variable.value().ifPresent(value -> others.put(variable.name(), value)));
             } catch (IOException failure) {
-                problems.add(Position.start(path), Surroundings.reason(path, failure));
+                problems.add(Position.start(path), LoadContext.reason(path, failure));
             }
         }
         return new Variables(all, others, unread);
@@ -72,7 +72,7 @@ public final class Variables {
      * Adds the variables of the file .env in a directory, if it exists. Mistakes in it are only warnings, unless the
      * whole file is unreadable and a variable is missing.
      */
-    public Variables beside(String directory, Surroundings surroundings) {
+    public Variables beside(String directory, LoadContext surroundings) {
         var mistakes = new Problems();
         var encoding = new Problems();
         String path = Path.of(directory, ".env").toString();

@@ -21,9 +21,9 @@ final class VolumeLoader {
 
     private static final String DRIVE = "(?s)[a-zA-Z]:\\\\.*";
 
-    private final Surroundings surroundings;
+    private final LoadContext surroundings;
 
-    VolumeLoader(Surroundings surroundings) {
+    VolumeLoader(LoadContext surroundings) {
         this.surroundings = surroundings;
     }
 

@@ -16,8 +16,8 @@ import dev.muster.net.OverlayConfig;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.NodeServices;
+import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskListener;
-import dev.muster.worker.task.TaskRoster;
 import dev.muster.worker.usage.HostUsage;
 import dev.muster.worker.usage.UsageMeter;
 import dev.muster.worker.volume.NodeVolumes;
@@ -44,9 +44,9 @@ public final class Agent implements AutoCloseable {
     private final Supplier<NodeDescription> description;
     private final UsageMeter usage;
     private final RandomGenerator random;
-    private final ClusterMemory memory = new ClusterMemory();
+    private final LastClusterState memory = new LastClusterState();
     private final StatusOutbox outbox;
-    private final TaskRoster roster;
+    private final TaskControllers roster;
     private final LogShipper logs;
     private final ExecServer execs;
     private final AssignmentApplier applier;
@@ -78,7 +78,7 @@ public final class Agent implements AutoCloseable {
         this.description = description;
         this.random = random;
         this.outbox = new StatusOutbox(node.nanoClock());
-        this.roster = new TaskRoster(node, listener);
+        this.roster = new TaskControllers(node, listener);
         this.usage = new UsageMeter(host, node.runtime(), roster::running, node.nanoClock());
         this.logs = new LogShipper(roster, node.logs(), node.nanoClock());
         this.execs = new ExecServer(
@@ -115,7 +115,7 @@ public final class Agent implements AutoCloseable {
         var set = memory.remember(messages, node.journal().session());
         var session = memory.session();
         applier.settings(ManagerConnection.settings(session), session.getDefaultLogDriver());
-        applier.closeToContainers(ManagersDoors.closed(session.getManagersList()));
+        applier.closeToContainers(UserEndpoints.closed(session.getManagersList()));
         applier.start(set);
     }
 
@@ -225,7 +225,7 @@ public final class Agent implements AutoCloseable {
 
     /** After closing, forcibly removes the remains of all tasks; returns the tasks that could not be removed. */
     public Set<String> removeEverything() throws InterruptedException {
-        return new TaskRoster(node, listener).removeStrangers();
+        return new TaskControllers(node, listener).removeStrangers();
     }
 
     /** Runs a command in a local container for a client on this host. */
@@ -234,7 +234,7 @@ public final class Agent implements AutoCloseable {
     }
 
     /** The tasks of this node. */
-    public TaskRoster roster() {
+    public TaskControllers roster() {
         return roster;
     }
 

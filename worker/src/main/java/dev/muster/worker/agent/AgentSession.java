@@ -14,7 +14,7 @@ import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
 import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
-import dev.muster.worker.task.NetworkWishes;
+import dev.muster.worker.task.RequiredAttachments;
 import dev.muster.worker.usage.UsageReport;
 import io.grpc.stub.StreamObserver;
 import java.lang.System.Logger;
@@ -73,7 +73,7 @@ final class AgentSession {
     private final StatusOutbox outbox;
     private final LogShipper logs;
     private final ExecServer execs;
-    private final NetworkWishes wishes;
+    private final RequiredAttachments wishes;
     private final Supplier<NodeDescription> description;
     private final UsageReport usage;
     private final RandomGenerator random;
@@ -88,7 +88,7 @@ final class AgentSession {
             StatusOutbox outbox,
             LogShipper logs,
             ExecServer execs,
-            NetworkWishes wishes,
+            RequiredAttachments wishes,
             Supplier<NodeDescription> description,
             UsageReport usage,
             RandomGenerator random) {

@@ -6,10 +6,10 @@ import dev.muster.api.NodeProblem;
 import dev.muster.net.OverlayException;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.task.AssignedTask;
-import dev.muster.worker.task.Setback;
+import dev.muster.worker.task.LastFailure;
+import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskFailure;
 import dev.muster.worker.task.TaskNetworks;
-import dev.muster.worker.task.TaskRoster;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -52,12 +52,12 @@ final class AssignmentApplier implements AutoCloseable {
     record Target(AssignmentSet set, Generation generation, Acknowledgement acknowledgement, boolean whole) {}
 
     private final Journal journal;
-    private final TaskRoster roster;
+    private final TaskControllers roster;
     private final TaskNetworks networks;
     private final NetworkFactory factory;
     private final Runnable tasksChanged;
-    private final Setback setback =
-            new Setback(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
+    private final LastFailure setback =
+            new LastFailure(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
@@ -85,7 +85,11 @@ final class AssignmentApplier implements AutoCloseable {
     private boolean cleanUpDue;
 
     AssignmentApplier(
-            Journal journal, TaskRoster roster, TaskNetworks networks, NetworkFactory factory, Runnable tasksChanged) {
+            Journal journal,
+            TaskControllers roster,
+            TaskNetworks networks,
+            NetworkFactory factory,
+            Runnable tasksChanged) {
         this.journal = journal;
         this.roster = roster;
         this.networks = networks;

@@ -49,7 +49,7 @@ final class ExecServer {
     private final HostEvents events;
     private final Function<String, Optional<AssignedTask>> tasks;
     private final VolumeAnswers volumes;
-    private final PassedRequests requests;
+    private final RelayedRequests requests;
     private final LongSupplier nanoClock;
     private final Semaphore places = new Semaphore(MAX);
     private final Map<String, Conversation<ExecOutput, ExecInput>> running = new ConcurrentHashMap<>();
@@ -69,7 +69,7 @@ final class ExecServer {
         this.events = events;
         this.tasks = tasks;
         this.volumes = volumes;
-        this.requests = new PassedRequests(containers);
+        this.requests = new RelayedRequests(containers);
         this.nanoClock = nanoClock;
     }
 

@@ -6,7 +6,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.log.LogReader;
 import dev.muster.worker.task.AssignedTask;
-import dev.muster.worker.task.TaskRoster;
+import dev.muster.worker.task.TaskControllers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -29,13 +29,13 @@ final class LogShipper {
     /** Each subscription costs a few threads and a buffer. */
     private static final int MAX_SUBSCRIPTIONS = 200;
 
-    private final TaskRoster roster;
+    private final TaskControllers roster;
     private final LogReader reader;
     private final RateLimit limit;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, LogSubscription> subscriptions = new HashMap<>();
 
-    LogShipper(TaskRoster roster, LogReader reader, LongSupplier nanoClock) {
+    LogShipper(TaskControllers roster, LogReader reader, LongSupplier nanoClock) {
         this.roster = roster;
         this.reader = reader;
         this.limit = new RateLimit(BYTES_PER_SECOND, nanoClock);

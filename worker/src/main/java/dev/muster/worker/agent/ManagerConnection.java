@@ -11,7 +11,7 @@ import dev.muster.api.SessionRequest;
 import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.JournalFailure;
-import dev.muster.worker.task.NetworkWishes;
+import dev.muster.worker.task.RequiredAttachments;
 import dev.muster.worker.usage.UsageReport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -40,12 +40,12 @@ final class ManagerConnection implements AgentSession.Owner {
 
     /** The dependencies of a connection. They all outlive it. */
     record Parts(
-            ClusterMemory memory,
+            LastClusterState memory,
             AssignmentApplier applier,
             StatusOutbox outbox,
             LogShipper logs,
             ExecServer execs,
-            NetworkWishes wishes,
+            RequiredAttachments wishes,
             Journal journal,
             Supplier<NodeDescription> description,
             Supplier<NodeUsage> usage,
@@ -216,7 +216,7 @@ final class ManagerConnection implements AgentSession.Owner {
         var now = remembered(message);
         var before = parts.memory().replaceSession(now);
         parts.applier().settings(settings(now), now.getDefaultLogDriver());
-        parts.applier().closeToContainers(ManagersDoors.closed(now.getManagersList()));
+        parts.applier().closeToContainers(UserEndpoints.closed(now.getManagersList()));
         if (!now.equals(before)) {
             parts.journal().saveSession(now);
         }

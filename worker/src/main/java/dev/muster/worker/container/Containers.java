@@ -19,8 +19,8 @@ import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.ContainerEvents;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.StopOrder;
+import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskNames;
-import dev.muster.worker.task.TaskRoster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,14 +46,14 @@ public final class Containers {
     private static final int SHOWN = 12;
 
     private final NodeServices node;
-    private final Supplier<TaskRoster> roster;
+    private final Supplier<TaskControllers> roster;
     private final Optional<Standalones> standalones;
 
     /**
      * @param roster called each time: leaving the cluster replaces the roster
      * @param standalones empty if the runtime does not support them
      */
-    public Containers(NodeServices node, Supplier<TaskRoster> roster, Optional<Standalones> standalones) {
+    public Containers(NodeServices node, Supplier<TaskControllers> roster, Optional<Standalones> standalones) {
         this.standalones = standalones;
         this.node = node;
         this.roster = roster;

@@ -1,10 +1,10 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.Mount;
+import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.Rebind;
-import dev.muster.worker.mount.Unhurried;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class SocketMounts {
 
     private static void renew(String name, int pid, Mount mount, Path socket) {
         try {
-            boolean stale = Unhurried.call("socket-" + pid, TIMEOUT, () -> isStale(pid, mount, socket), _ -> {})
+            boolean stale = BlockingCalls.call("socket-" + pid, TIMEOUT, () -> isStale(pid, mount, socket), _ -> {})
                     .orElse(false);
             if (stale && !Rebind.replace(pid, socket, mount.getTarget(), mount.getReadOnly(), TIMEOUT)) {
                 warn(name, "its files do not answer");

@@ -16,7 +16,7 @@ import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.health.HealthListener;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.image.ImageService;
-import dev.muster.worker.log.LastingOutput;
+import dev.muster.worker.log.PersistentOutput;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ExecCommand;
@@ -99,7 +99,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
         return new ContainerEvents(parts.node().events(), assigned());
     }
 
-    LastingOutput output() {
+    PersistentOutput output() {
         var driver = now.getSpec().getLogDriver();
         return parts.logs().lasting(id(), driver, () -> steps().logOrigin(driver, image()));
     }

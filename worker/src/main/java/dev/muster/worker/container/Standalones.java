@@ -1,7 +1,7 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.GeneratedNames;
 import dev.muster.api.Ids;
-import dev.muster.api.InventedNames;
 import dev.muster.api.Mount;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
@@ -124,7 +124,7 @@ public final class Standalones implements AutoCloseable {
                 .setContainer(defaults.limited(asked.getContainer()))
                 .setName(
                         asked.getName().isEmpty()
-                                ? InventedNames.free(names::contains, random)
+                                ? GeneratedNames.free(names::contains, random)
                                 : bare(asked.getName()));
         if (asked.getNetworksCount() == 0) {
             spec.addNetworksBuilder().setTarget(PredefinedNetwork.BRIDGE.word());

@@ -20,7 +20,7 @@ final class AttachRoute {
         this.containers = containers;
     }
 
-    void attach(Asked asked) throws IOException, InterruptedException {
+    void attach(ContainerHttpRequest asked) throws IOException, InterruptedException {
         checkKeys(asked.text("detachKeys"));
         var found = containers.get(asked.id());
         var own = containers.standalone(found);
@@ -58,13 +58,13 @@ final class AttachRoute {
         }
     }
 
-    private static Optional<StandardInput> input(Asked asked, TaskContainer container) {
+    private static Optional<StandardInput> input(ContainerHttpRequest asked, TaskContainer container) {
         return asked.is("stdin") && asked.is("stream") && container.spec().getOpenStdin()
                 ? Optional.of(StandardInput.of(container))
                 : Optional.empty();
     }
 
-    private static LogQuery query(Asked asked) {
+    private static LogQuery query(ContainerHttpRequest asked) {
         return new LogQuery(
                 asked.is("stdout"),
                 asked.is("stderr"),

@@ -52,7 +52,7 @@ public record Attachments(NodeServices node) {
 
     /** The running containers in a network, by id. */
     public ObjectNode members(Containers containers, String networkId) {
-        var members = Asked.JSON.createObjectNode();
+        var members = ContainerHttpRequest.JSON.createObjectNode();
         List<TaskContainer> all;
         try {
             all = containers.all();
@@ -81,7 +81,7 @@ public record Attachments(NodeServices node) {
      * @param idsAsAliases before API 1.45, the aliases in an overlay include the short id and the hostname
      */
     ObjectNode json(TaskContainer container, boolean idsAsAliases) {
-        var networks = Asked.JSON.createObjectNode();
+        var networks = ContainerHttpRequest.JSON.createObjectNode();
         for (var attachment : of(container)) {
             var network = network(container, attachment);
             var address = address(container, attachment);

@@ -73,12 +73,12 @@ public final class ContainerApi implements Handler {
     /** Answers one kind of request. */
     @FunctionalInterface
     interface Answer {
-        void to(Asked asked) throws IOException, InterruptedException;
+        void to(ContainerHttpRequest asked) throws IOException, InterruptedException;
     }
 
     private void add(String method, String pattern, Answer answer) {
         routes.add(method + " " + pattern);
-        router.add(method, pattern, exchange -> failing(() -> answer.to(new Asked(exchange))));
+        router.add(method, pattern, exchange -> failing(() -> answer.to(new ContainerHttpRequest(exchange))));
     }
 
     /** The method and path pattern of every route. */
@@ -131,7 +131,7 @@ public final class ContainerApi implements Handler {
         };
     }
 
-    private static void inspect(Containers containers, Asked asked) throws IOException {
+    private static void inspect(Containers containers, ContainerHttpRequest asked) throws IOException {
         var container = containers.get(asked.id());
         var json = new InspectionJson(containers.node(), container, asked.mayReadValues(), !asked.speaks(45)).json();
         if (asked.is("size")) {
@@ -140,13 +140,13 @@ public final class ContainerApi implements Handler {
         asked.answer(json);
     }
 
-    private static void top(Containers containers, Asked asked) throws IOException {
+    private static void top(Containers containers, ContainerHttpRequest asked) throws IOException {
         var container = containers.running(asked.id());
         var arguments = asked.text("ps_args");
         var table = ProcessTable.of(
                 arguments.isBlank() ? "-ef" : arguments,
                 containers.node().runtime().processes(container.id()));
-        var json = Asked.JSON.createObjectNode();
+        var json = ContainerHttpRequest.JSON.createObjectNode();
         var titles = json.putArray("Titles");
         table.titles().forEach(titles::add);
         var processes = json.putArray("Processes");

@@ -59,16 +59,16 @@ public final class ExecRoutes {
     }
 
     public void addTo(Router router) {
-        router.add("POST", "/containers/{id}/exec", exchange -> create(new Asked(exchange)))
-                .add("POST", "/exec/{id}/start", exchange -> start(new Asked(exchange)))
-                .add("POST", "/exec/{id}/resize", exchange -> resize(new Asked(exchange)))
+        router.add("POST", "/containers/{id}/exec", exchange -> create(new ContainerHttpRequest(exchange)))
+                .add("POST", "/exec/{id}/start", exchange -> start(new ContainerHttpRequest(exchange)))
+                .add("POST", "/exec/{id}/resize", exchange -> resize(new ContainerHttpRequest(exchange)))
                 .add("GET", "/exec/{id}/json", exchange -> {
-                    var asked = new Asked(exchange);
+                    var asked = new ContainerHttpRequest(exchange);
                     asked.answer(session(asked).json());
                 });
     }
 
-    private void create(Asked asked) throws IOException {
+    private void create(ContainerHttpRequest asked) throws IOException {
         var body = asked.body();
         if (texts(body.path("Cmd")).isEmpty()) {
             throw new HttpFailure(400, "No exec command specified");
@@ -91,7 +91,7 @@ public final class ExecRoutes {
         var streams = new ExecSession.Streams(
                 body.path("AttachStdout").asBoolean(), body.path("AttachStderr").asBoolean());
         keep(new ExecSession(id, place, order(id, place, body), streams, keys));
-        asked.answer(201, Asked.JSON.createObjectNode().put("Id", id));
+        asked.answer(201, ContainerHttpRequest.JSON.createObjectNode().put("Id", id));
     }
 
     private static ExecOrder order(String id, Place place, JsonNode body) {
@@ -134,7 +134,7 @@ public final class ExecRoutes {
         }
     }
 
-    private ExecSession session(Asked asked) {
+    private ExecSession session(ContainerHttpRequest asked) {
         synchronized (sessions) {
             var session = sessions.get(asked.id());
             if (session == null) {
@@ -144,7 +144,7 @@ public final class ExecRoutes {
         }
     }
 
-    private void start(Asked asked) throws IOException {
+    private void start(ContainerHttpRequest asked) throws IOException {
         var body = asked.body();
         var session = session(asked);
         if (!session.claim()) {
@@ -169,7 +169,7 @@ public final class ExecRoutes {
         }
     }
 
-    private void resize(Asked asked) throws IOException {
+    private void resize(ContainerHttpRequest asked) throws IOException {
         var screen = LifeRoutes.screen(asked);
         session(asked)
                 .resize(TerminalSize.newBuilder()

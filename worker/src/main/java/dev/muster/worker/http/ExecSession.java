@@ -127,7 +127,8 @@ final class ExecSession {
      * Connects the command to its client, until the command ends or the client leaves. A client that does not ask for
      * raw output gets frames, also from a terminal.
      */
-    void follow(Conversation<ExecInput, ExecOutput> command, Asked asked, boolean raw) throws IOException {
+    void follow(Conversation<ExecInput, ExecOutput> command, ContainerHttpRequest asked, boolean raw)
+            throws IOException {
         running = Optional.of(command);
         try (command;
                 var client = asked.exchange().hijack(StreamFrames.contentType(asked, raw))) {
@@ -228,7 +229,7 @@ final class ExecSession {
 
     ObjectNode json() {
         var command = order.getCommandList();
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("ID", id)
                 .put("Running", runs())

@@ -37,7 +37,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
 
     /** One of the methods below. */
     interface Route {
-        void answer(FileRoutes files, Asked asked) throws IOException;
+        void answer(FileRoutes files, ContainerHttpRequest asked) throws IOException;
     }
 
     static ContainerApi.Answer of(Containers containers, Route route) {
@@ -49,7 +49,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         return Path.of("/proc/" + pid + "/root");
     }
 
-    private static String path(Asked asked) {
+    private static String path(ContainerHttpRequest asked) {
         var path = asked.text("path");
         if (path.isEmpty()) {
             throw new HttpFailure(400, "bad parameter: 'path' cannot be empty");
@@ -58,19 +58,21 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
     }
 
     /** Adds the file's status to the response, because clients read it before the content. */
-    private Place found(Asked asked, String path) throws IOException {
+    private Place found(ContainerHttpRequest asked, String path) throws IOException {
         var place = Place.find(root(), path)
                 .orElseThrow(() -> new ContainerFailure(
                         Kind.NOT_FOUND, "Could not find the file " + path + " in container " + container.id()));
         var status = place.status().orElseThrow();
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("name", name(path))
                 .put("size", status.size())
                 .put("mode", status.goMode())
                 .put("mtime", status.modified().toString())
                 .put("linkTarget", place.name().equals(".") ? "" : Place.target(root(), path));
-        asked.exchange().responseHeader(STATUS, Base64.getEncoder().encodeToString(Asked.JSON.writeValueAsBytes(json)));
+        asked.exchange()
+                .responseHeader(
+                        STATUS, Base64.getEncoder().encodeToString(ContainerHttpRequest.JSON.writeValueAsBytes(json)));
         return place;
     }
 
@@ -83,13 +85,13 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         return name == null ? "/" : name.toString();
     }
 
-    void status(Asked asked) throws IOException {
+    void status(ContainerHttpRequest asked) throws IOException {
         try (var _ = found(asked, path(asked))) {
             asked.exchange().respond(200);
         }
     }
 
-    void read(Asked asked) throws IOException {
+    void read(ContainerHttpRequest asked) throws IOException {
         var path = path(asked);
         try (var place = found(asked, path)) {
             var name = name(path);
@@ -97,14 +99,15 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         }
     }
 
-    void export(Asked asked) throws IOException {
+    void export(ContainerHttpRequest asked) throws IOException {
         try (var root = Place.find(root(), "/").orElseThrow()) {
             send(asked, root, "", Path.of("/"), MountTable.pointsOf(pid), "export");
         }
     }
 
     /** A failure leaves the response without its end, so that no client takes a part for the whole archive. */
-    private void send(Asked asked, Place place, String entry, Path inside, Set<Path> mounted, String event)
+    private void send(
+            ContainerHttpRequest asked, Place place, String entry, Path inside, Set<Path> mounted, String event)
             throws IOException {
         var out = new BufferedOutputStream(asked.exchange().stream(200, ARCHIVE), BUFFER_BYTES);
         var writer = new TarWriter(out);
@@ -114,7 +117,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         out.close();
     }
 
-    void write(Asked asked) throws IOException {
+    void write(ContainerHttpRequest asked) throws IOException {
         var path = path(asked);
         try (var _ = Place.find(root(), path + "/.")
                 .orElseThrow(() -> new ContainerFailure(
@@ -157,8 +160,8 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         return new TreeWriter.Owner(uid, gid);
     }
 
-    void changes(Asked asked) throws IOException {
-        var json = Asked.JSON.createArrayNode();
+    void changes(ContainerHttpRequest asked) throws IOException {
+        var json = ContainerHttpRequest.JSON.createArrayNode();
         for (var change :
                 ImageDifference.of(containers.node().runtime().disk(container.id()), MountTable.pointsOf(pid))) {
             json.addObject().put("Path", change.path().toString()).put("Kind", number(change.kind()));

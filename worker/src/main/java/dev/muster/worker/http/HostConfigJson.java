@@ -22,7 +22,7 @@ final class HostConfigJson {
 
     static ObjectNode of(TaskContainer container) {
         var own = container.own();
-        var json = Asked.JSON.createObjectNode().put("ContainerIDFile", "");
+        var json = ContainerHttpRequest.JSON.createObjectNode().put("ContainerIDFile", "");
         InspectionJson.list(
                 json,
                 "Binds",

@@ -24,7 +24,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
 
     ObjectNode json() {
         var command = SummaryJson.command(container);
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("Id", container.id())
                 .put("Created", container.createdAt().toString())
@@ -69,7 +69,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
 
     private ObjectNode state() {
         var state = container.state();
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("Status", SummaryJson.word(state))
                 .put("Running", container.runs())
@@ -104,7 +104,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
     private ObjectNode config() {
         var spec = container.spec();
         var image = container.image().map(found -> found.config());
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("Hostname", spec.getHostname())
                 .put("Domainname", "")
@@ -187,7 +187,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
     }
 
     private static ObjectNode health(HealthConfig health) {
-        var json = Asked.JSON.createObjectNode();
+        var json = ContainerHttpRequest.JSON.createObjectNode();
         health.getTestList().forEach(json.putArray("Test")::add);
         if (health.hasInterval()) {
             json.put("Interval", Durations.duration(health.getInterval()).toNanos());
@@ -210,7 +210,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
     }
 
     private ObjectNode network() {
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("Bridge", "")
                 .put("SandboxID", container.id())

@@ -30,12 +30,12 @@ final class LifeRoutes {
         this.containers = containers;
     }
 
-    void kill(Asked asked) throws IOException, InterruptedException {
+    void kill(ContainerHttpRequest asked) throws IOException, InterruptedException {
         containers.kill(containers.get(asked.id()), asked.text("signal"));
         asked.exchange().respond(204);
     }
 
-    void stop(Asked asked) throws IOException, InterruptedException {
+    void stop(ContainerHttpRequest asked) throws IOException, InterruptedException {
         var container = containers.get(asked.id());
         boolean ran = containers.stop(container, order(asked));
         if (ran) {
@@ -44,20 +44,20 @@ final class LifeRoutes {
         asked.exchange().respond(ran ? 204 : 304);
     }
 
-    void restart(Asked asked) throws IOException, InterruptedException {
+    void restart(ContainerHttpRequest asked) throws IOException, InterruptedException {
         var container = containers.get(asked.id());
         containers.replace(container, order(asked), asked.exchange().caller().name());
         containers.events(container).tell("restart");
         asked.exchange().respond(204);
     }
 
-    private static StopOrder order(Asked asked) {
+    private static StopOrder order(ContainerHttpRequest asked) {
         return new StopOrder(
                 Optional.of(asked.text("signal")).filter(signal -> !signal.isEmpty()),
                 asked.number("t").map(seconds -> seconds < 0 ? FOR_EVER : Duration.ofSeconds(seconds)));
     }
 
-    void pause(Asked asked) throws IOException {
+    void pause(ContainerHttpRequest asked) throws IOException {
         var container = containers.running(asked.id());
         if (container.state() == State.PAUSED) {
             throw new ContainerFailure(
@@ -69,7 +69,7 @@ final class LifeRoutes {
         asked.exchange().respond(204);
     }
 
-    void unpause(Asked asked) throws IOException {
+    void unpause(ContainerHttpRequest asked) throws IOException {
         var container = containers.running(asked.id());
         if (container.state() != State.PAUSED) {
             throw new ContainerFailure(
@@ -81,7 +81,7 @@ final class LifeRoutes {
         asked.exchange().respond(204);
     }
 
-    void resize(Asked asked) throws IOException {
+    void resize(ContainerHttpRequest asked) throws IOException {
         var container = containers.running(asked.id());
         if (container.spec().getTty()) {
             containers.node().runtime().resize(container.id(), screen(asked));
@@ -89,7 +89,7 @@ final class LifeRoutes {
         asked.exchange().respond(200);
     }
 
-    static ExecCommand.Screen screen(Asked asked) {
+    static ExecCommand.Screen screen(ContainerHttpRequest asked) {
         int rows = asked.number("h").orElse(0);
         int columns = asked.number("w").orElse(0);
         if (rows < 0 || columns < 0 || rows > 0xffff || columns > 0xffff) {
@@ -98,13 +98,13 @@ final class LifeRoutes {
         return new ExecCommand.Screen(rows, columns);
     }
 
-    void rename(Asked asked) throws IOException, InterruptedException {
+    void rename(ContainerHttpRequest asked) throws IOException, InterruptedException {
         var container = containers.own(asked.id(), "service create --name");
         containers.standalones().rename(container, asked.text("name"));
         asked.exchange().respond(204);
     }
 
-    void remove(Asked asked) throws IOException, InterruptedException {
+    void remove(ContainerHttpRequest asked) throws IOException, InterruptedException {
         if (asked.is("link")) {
             throw new HttpFailure(501, "not supported: containers have no links");
         }
@@ -113,7 +113,7 @@ final class LifeRoutes {
     }
 
     /** A container that is already running gets 304. A service's container that has ended cannot be started again. */
-    void start(Asked asked) throws IOException, InterruptedException {
+    void start(ContainerHttpRequest asked) throws IOException, InterruptedException {
         var container = containers.get(asked.id());
         var own = containers.standalone(container);
         if (own.isPresent()) {
@@ -141,7 +141,7 @@ final class LifeRoutes {
     }
 
     /** Sends the response headers immediately: clients wait for them before they start the container. */
-    void await(Asked asked) throws IOException, InterruptedException {
+    void await(ContainerHttpRequest asked) throws IOException, InterruptedException {
         var condition = asked.text("condition");
         if (!CONDITIONS.contains(condition)) {
             throw new HttpFailure(400, "invalid condition: \"" + condition + "\"");
@@ -153,8 +153,8 @@ final class LifeRoutes {
                 .orElse(() -> containers.await(container));
         asked.endWithClient();
         try (OutputStream out = asked.exchange().stream(200, "application/json")) {
-            var json = Asked.JSON.createObjectNode().put("StatusCode", wait.exitCode());
-            out.write(Asked.JSON.writeValueAsBytes(json));
+            var json = ContainerHttpRequest.JSON.createObjectNode().put("StatusCode", wait.exitCode());
+            out.write(ContainerHttpRequest.JSON.writeValueAsBytes(json));
         }
     }
 }

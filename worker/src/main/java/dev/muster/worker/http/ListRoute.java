@@ -12,13 +12,13 @@ final class ListRoute {
         this.containers = containers;
     }
 
-    void list(Asked asked) throws IOException {
+    void list(ContainerHttpRequest asked) throws IOException {
         var all = containers.all();
         var filter = new ContainerFilter(asked.filters(), containers, all);
         int limit = asked.number("limit").orElse(0);
         boolean ended = asked.is("all") || limit > 0 || filter.wantsEnded();
         var summary = new SummaryJson(containers.node());
-        var json = Asked.JSON.createArrayNode();
+        var json = ContainerHttpRequest.JSON.createArrayNode();
         all.stream()
                 .filter(container -> ended || container.runs() || container.state() == TaskContainer.State.RESTARTING)
                 .filter(filter::matches)

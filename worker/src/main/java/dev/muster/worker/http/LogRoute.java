@@ -35,7 +35,7 @@ final class LogRoute {
         this.containers = containers;
     }
 
-    void logs(Asked asked) throws IOException, InterruptedException {
+    void logs(ContainerHttpRequest asked) throws IOException, InterruptedException {
         if (!asked.is("stdout") && !asked.is("stderr")) {
             throw new HttpFailure(400, "Bad parameters: you must choose at least one stream");
         }
@@ -58,13 +58,13 @@ final class LogRoute {
         }
     }
 
-    private static OptionalLong tail(Asked asked) {
+    private static OptionalLong tail(ContainerHttpRequest asked) {
         var tail = asked.text("tail");
         // A negative number, or a value that is not a number, means all lines.
         return tail.matches("[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(tail)) : OptionalLong.empty();
     }
 
-    private static LogSink sink(Asked asked, StreamFrames frames) {
+    private static LogSink sink(ContainerHttpRequest asked, StreamFrames frames) {
         boolean timestamps = asked.is("timestamps");
         boolean details = asked.is("details");
         Set<LogStream> continued = EnumSet.noneOf(LogStream.class);

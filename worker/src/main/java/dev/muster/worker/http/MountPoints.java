@@ -48,7 +48,7 @@ final class MountPoints {
 
     /** A mount in the form in which a client asks for it. */
     static ObjectNode asked(Mount mount) {
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("Type", LetterCase.lower(mount.getType().name()));
         some(json, "Source", mount.getSource());
@@ -89,14 +89,14 @@ final class MountPoints {
 
     /** Leaves out what is empty, zero or false. */
     private static void some(ObjectNode json, String name, Object value) {
-        JsonNode node = Asked.JSON.valueToTree(value);
+        JsonNode node = ContainerHttpRequest.JSON.valueToTree(value);
         if (node.isTextual() ? !node.asText().isEmpty() : !node.isEmpty() || node.asBoolean()) {
             json.set(name, node);
         }
     }
 
     static ArrayNode json(List<MountPoint> mounts) {
-        var json = Asked.JSON.createArrayNode();
+        var json = ContainerHttpRequest.JSON.createArrayNode();
         for (var mount : mounts) {
             var one = json.addObject().put("Type", mount.type());
             if (!mount.name().isEmpty()) {

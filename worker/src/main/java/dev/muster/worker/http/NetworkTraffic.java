@@ -20,12 +20,12 @@ final class NetworkTraffic {
         try {
             return json(Files.readAllLines(Path.of("/proc/" + pid + "/net/dev")));
         } catch (IOException e) {
-            return Asked.JSON.createObjectNode();
+            return ContainerHttpRequest.JSON.createObjectNode();
         }
     }
 
     static ObjectNode json(List<String> table) {
-        var json = Asked.JSON.createObjectNode();
+        var json = ContainerHttpRequest.JSON.createObjectNode();
         for (var line : table) {
             int colon = line.indexOf(':');
             var name = colon < 0 ? "" : line.substring(0, colon).strip();

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  * A client that is attached to a stand-alone container, perhaps before its start: it gets the output of one run byte
  * for byte, and its input goes to the container. The container keeps running when the client disconnects.
  */
-record StandaloneClient(Containers containers, TaskContainer container, Standalone own, Asked asked) {
+record StandaloneClient(Containers containers, TaskContainer container, Standalone own, ContainerHttpRequest asked) {
     private static final System.Logger LOG = System.getLogger(StandaloneClient.class.getName());
     private static final int PIECE_BYTES = 32 * 1024;
     private static final Duration PULSE = Duration.ofSeconds(2);

@@ -43,7 +43,7 @@ final class StatsRoute {
                 host.processors());
     }
 
-    void stats(Asked asked) throws IOException, InterruptedException {
+    void stats(ContainerHttpRequest asked) throws IOException, InterruptedException {
         var container = containers.get(asked.id());
         boolean stream = asked.text("stream").isEmpty() || asked.is("stream");
         asked.endWithClient();
@@ -59,7 +59,7 @@ final class StatsRoute {
         try (OutputStream out = asked.exchange().stream(200, "application/json")) {
             while (true) {
                 var now = look(container);
-                out.write(Asked.JSON.writeValueAsBytes(json(container, before, now)));
+                out.write(ContainerHttpRequest.JSON.writeValueAsBytes(json(container, before, now)));
                 out.write('\n');
                 out.flush();
                 if (now.used().isEmpty()) {
@@ -77,7 +77,7 @@ final class StatsRoute {
     }
 
     private ObjectNode json(TaskContainer container, Optional<Look> before, Look now) {
-        var json = Asked.JSON
+        var json = ContainerHttpRequest.JSON
                 .createObjectNode()
                 .put("id", container.id())
                 .put("name", "/" + container.name())
@@ -98,7 +98,7 @@ final class StatsRoute {
     }
 
     private static ObjectNode processors(Look look) {
-        var json = Asked.JSON.createObjectNode();
+        var json = ContainerHttpRequest.JSON.createObjectNode();
         var used = look.used().orElse(NOTHING);
         json.putObject("cpu_usage")
                 .put("total_usage", used.cpuTime().toNanos())
@@ -115,15 +115,17 @@ final class StatsRoute {
     /** @param all reported as the limit if there is no lower one */
     private static ObjectNode memory(ContainerStats used, long all) {
         long limit = used.memoryLimitBytes() == 0 ? all : Math.min(used.memoryLimitBytes(), all);
-        var json =
-                Asked.JSON.createObjectNode().put("usage", used.memoryBytes()).put("limit", limit);
+        var json = ContainerHttpRequest.JSON
+                .createObjectNode()
+                .put("usage", used.memoryBytes())
+                .put("limit", limit);
         // The reported usage already excludes reclaimable cache.
         json.putObject("stats").put("inactive_file", 0).put("cache", 0);
         return json;
     }
 
     private static ObjectNode disks(ContainerStats used) {
-        var json = Asked.JSON.createObjectNode();
+        var json = ContainerHttpRequest.JSON.createObjectNode();
         var bytes = json.putArray("io_service_bytes_recursive");
         for (var disk : used.disks()) {
             bytes.addObject()

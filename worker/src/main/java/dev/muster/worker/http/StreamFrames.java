@@ -24,7 +24,7 @@ final class StreamFrames {
     }
 
     /** The content type of a response with such a stream. */
-    static String contentType(Asked asked, boolean raw) {
+    static String contentType(ContainerHttpRequest asked, boolean raw) {
         return "application/vnd.docker." + (raw || !asked.speaks(SINCE) ? "raw" : "multiplexed") + "-stream";
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** A container as a list shows it. */
 record SummaryJson(NodeServices node) {
     ObjectNode of(TaskContainer container) {
-        var json = Asked.JSON.createObjectNode().put("Id", container.id());
+        var json = ContainerHttpRequest.JSON.createObjectNode().put("Id", container.id());
         json.putArray("Names").add("/" + container.name());
         json.put("Image", container.spec().getImage())
                 .put("ImageID", imageId(container))
@@ -144,7 +144,7 @@ record SummaryJson(NodeServices node) {
     }
 
     private static ArrayNode portsJson(TaskContainer container) {
-        var json = Asked.JSON.createArrayNode();
+        var json = ContainerHttpRequest.JSON.createArrayNode();
         for (Port port : ports(container)) {
             var one = json.addObject();
             if (port.publicPort() > 0) {

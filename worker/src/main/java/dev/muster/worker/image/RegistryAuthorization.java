@@ -119,8 +119,8 @@ final class RegistryAuthorization {
                     "its token service " + realm.getAuthority() + " says: " + RegistryRefusal.reason(response));
         }
         try (InputStream body = response.body()) {
-            JsonNode json =
-                    new ObjectMapper().readTree(ShortAnswer.read(body, MAX_TOKEN_BYTES, RegistrySession.ANSWER_LIMIT));
+            JsonNode json = new ObjectMapper()
+                    .readTree(ShortResponse.read(body, MAX_TOKEN_BYTES, RegistrySession.ANSWER_LIMIT));
             return Optional.of(
                             json.path("token").asText(json.path("access_token").asText("")))
                     .filter(token -> !token.isEmpty());

@@ -35,7 +35,7 @@ final class RegistryRefusal extends IOException {
     static String reason(HttpResponse<InputStream> response) {
         try (InputStream body = response.body()) {
             JsonNode json =
-                    new ObjectMapper().readTree(ShortAnswer.read(body, MAX_BODY_BYTES, RegistrySession.ANSWER_LIMIT));
+                    new ObjectMapper().readTree(ShortResponse.read(body, MAX_BODY_BYTES, RegistrySession.ANSWER_LIMIT));
             String text = Stream.of("/errors/0/code", "/errors/0/message", "/details", "/error", "/error_description")
                     .map(field -> json.at(field).asText())
                     .filter(each -> !each.isBlank())

@@ -97,7 +97,7 @@ final class RegistryRepository {
         requireOk(session, response);
         byte[] bytes;
         try (InputStream body = response.body()) {
-            bytes = ShortAnswer.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
+            bytes = ShortResponse.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
         }
         if (bytes.length > MANIFEST_LIMIT_BYTES) {
             throw failure(Kind.CORRUPT, session, "its manifest is larger than 4 MiB", "");
@@ -120,7 +120,7 @@ final class RegistryRepository {
             HttpResponse<InputStream> response = session.send("GET", "tags/list", Map.of());
             requireOk(session, response);
             try (InputStream body = response.body()) {
-                byte[] bytes = ShortAnswer.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
+                byte[] bytes = ShortResponse.read(body, MANIFEST_LIMIT_BYTES + 1, RegistrySession.ANSWER_LIMIT);
                 if (bytes.length > MANIFEST_LIMIT_BYTES
                         || response.headers().firstValue("Link").isPresent()) {
                     throw failure(Kind.CORRUPT, session, "it has too many tags for one answer", "name one of them");
@@ -154,7 +154,7 @@ final class RegistryRepository {
         }
         return ask(Capability.PULL, "blob " + digest, session -> {
             try (InputStream body = open(session, digest, 0).body()) {
-                byte[] bytes = ShortAnswer.read(body, (int) size + 1, RegistrySession.ANSWER_LIMIT);
+                byte[] bytes = ShortResponse.read(body, (int) size + 1, RegistrySession.ANSWER_LIMIT);
                 if (!Digests.of(bytes, digest.substring(0, digest.indexOf(':'))).equals(digest)) {
                     throw failure(Kind.CORRUPT, session, "blob " + digest + " does not match its digest", "");
                 }

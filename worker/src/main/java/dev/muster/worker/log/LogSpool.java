@@ -137,12 +137,12 @@ public final class LogSpool implements ContainerLogs {
      * The log of a container that runs several times, created if it is missing. With the driver none it serves attached
      * clients only.
      */
-    public LastingOutput lasting(String containerId, Driver driver, Supplier<LogOrigin> origin) {
+    public PersistentOutput lasting(String containerId, Driver driver, Supplier<LogOrigin> origin) {
         try {
             if (!logs.containsKey(containerId)) {
                 make(containerId, LogRecipe.of(driver, origin.get()), true);
             }
-            return new LastingOutput(Objects.requireNonNull(logs.get(containerId)), uri());
+            return new PersistentOutput(Objects.requireNonNull(logs.get(containerId)), uri());
         } catch (IOException e) {
             throw failure("cannot prepare the container's log", e);
         }

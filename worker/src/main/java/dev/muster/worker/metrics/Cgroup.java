@@ -81,8 +81,8 @@ record Cgroup(Map<String, Path> directories) {
         var stat = KernelFiles.fields(file("cpuacct", "cpuacct.stat"));
         return new Processor(
                 KernelFiles.number(file("cpuacct", "cpuacct.usage")) / NANOS,
-                stat.of("user") / HostFigures.TICKS_PER_SECOND,
-                stat.of("system") / HostFigures.TICKS_PER_SECOND);
+                stat.of("user") / HostMetrics.TICKS_PER_SECOND,
+                stat.of("system") / HostMetrics.TICKS_PER_SECOND);
     }
 
     Throttling throttling() {

@@ -1,10 +1,10 @@
 /**
  * The Prometheus metrics of a node's host and containers, read from the kernel at each scrape. Names and labels are
- * those of node-exporter ({@link dev.muster.worker.metrics.HostFigures},
- * {@link dev.muster.worker.metrics.DeviceFigures}) and of cAdvisor
- * ({@link dev.muster.worker.metrics.ContainerFigures}), so that dashboards and alerts for them work.
+ * those of node-exporter ({@link dev.muster.worker.metrics.HostMetrics},
+ * {@link dev.muster.worker.metrics.DeviceMetrics}) and of cAdvisor
+ * ({@link dev.muster.worker.metrics.ContainerMetrics}), so that dashboards and alerts for them work.
  *
- * <p>May depend on {@code runtime}, {@code image} and {@code task}. Start reading at {@code ContainerFigures}.
+ * <p>May depend on {@code runtime}, {@code image} and {@code task}. Start reading at {@code ContainerMetrics}.
  */
 @NullMarked
 package dev.muster.worker.metrics;

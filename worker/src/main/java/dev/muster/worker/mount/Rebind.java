@@ -54,7 +54,7 @@ public final class Rebind {
     public static boolean replace(int pid, Path source, String target, boolean readOnly, Duration atMost)
             throws InterruptedException {
         // The thread enters the container's mount namespace and never leaves it, so it must be used for nothing else.
-        return Unhurried.call("rebind-" + pid, atMost, () -> replaceHere(pid, source, target, readOnly), _ -> {})
+        return BlockingCalls.call("rebind-" + pid, atMost, () -> replaceHere(pid, source, target, readOnly), _ -> {})
                 .isPresent();
     }
 

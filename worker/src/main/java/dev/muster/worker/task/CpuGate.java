@@ -1,6 +1,6 @@
 package dev.muster.worker.task;
 
-import dev.muster.worker.runtime.Turnstile;
+import dev.muster.worker.runtime.CpuLimiter;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -23,7 +23,7 @@ public final class CpuGate {
     /** The longest delay for cleanup on a node that starts containers all the time. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final Turnstile turnstile;
+    private final CpuLimiter turnstile;
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private int starting;
@@ -31,7 +31,7 @@ public final class CpuGate {
 
     /** @param nanoClock monotonic */
     public CpuGate(int cores, LongSupplier nanoClock) {
-        this.turnstile = new Turnstile(PER_CORE * cores, COUNTED, nanoClock);
+        this.turnstile = new CpuLimiter(PER_CORE * cores, COUNTED, nanoClock);
         this.nanoClock = nanoClock;
         this.quietSinceNanos = nanoClock.getAsLong();
     }

@@ -21,12 +21,12 @@ final class PortWatch implements AutoCloseable {
     private static final Duration LATER_PAUSE = Duration.ofSeconds(2);
 
     private final NodeServices node;
-    private final TaskLedger ledger;
+    private final TaskProgress ledger;
     private boolean started;
     private volatile boolean closed;
     private Listening state = Listening.LISTENING_OPEN;
 
-    PortWatch(NodeServices node, TaskLedger ledger) {
+    PortWatch(NodeServices node, TaskProgress ledger) {
         this.node = node;
         this.ledger = ledger;
     }

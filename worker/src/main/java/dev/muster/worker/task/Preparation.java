@@ -100,7 +100,7 @@ final class Preparation {
         files = injected;
         var reference = ImageService.reference(expanded.getImage());
         var plan = networkPlan;
-        Branches.run(List.of(
+        ParallelSteps.run(List.of(
                 () -> imageLogAndVolumes(reference, expanded),
                 () -> network(plan),
                 () -> secretPaths = secrets(injected)));

@@ -36,13 +36,13 @@ final class TaskController {
 
     private final NodeServices node;
     private final TaskListener listener;
-    private final TaskLedger ledger;
+    private final TaskProgress ledger;
     private final String taskId;
     private final String containerId;
     private final Teardown teardown;
     private final ExitWatch exitWatch;
     private final PortWatch portWatch;
-    private final Setback setback;
+    private final LastFailure setback;
     private final Thread thread;
 
     /** Written only by the controller's thread; other threads may read it. */
@@ -60,11 +60,11 @@ final class TaskController {
     TaskController(NodeServices node, AssignedTask assigned, TaskStatus status, TaskListener listener) {
         this.node = node;
         this.listener = listener;
-        this.ledger = new TaskLedger(assigned, status);
+        this.ledger = new TaskProgress(assigned, status);
         this.taskId = assigned.id();
         this.containerId = TaskNames.containerId(taskId);
         this.teardown = new Teardown(node, taskId);
-        this.setback = Setback.ofTask(taskId);
+        this.setback = LastFailure.ofTask(taskId);
         this.spec = assigned.container();
         this.exitWatch = new ExitWatch(node.runtime(), containerId, ledger::ended);
         this.portWatch = new PortWatch(node, ledger);

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One directory on disk per task, plus the task's {@link TaskMemory}. The directory holds {@code configs/N}, the
+ * One directory on disk per task, plus the task's {@link TaskTmpfs}. The directory holds {@code configs/N}, the
  * {@code spec} with which the container was created, and the time when it was {@code started}. They hold no secrets.
  * Any thread, but one at a time per task.
  */
@@ -28,11 +28,11 @@ public final class TaskDirectories {
     private static final String STARTED = "started";
 
     private final Path disk;
-    private final TaskMemory memory;
+    private final TaskTmpfs memory;
 
     private TaskDirectories(Path disk, Path memory) {
         this.disk = disk;
-        this.memory = new TaskMemory(memory);
+        this.memory = new TaskTmpfs(memory);
     }
 
     /**
@@ -66,7 +66,7 @@ public final class TaskDirectories {
         return root.resolve(taskId);
     }
 
-    TaskMemory memory() {
+    TaskTmpfs memory() {
         return memory;
     }
 

@@ -4,9 +4,9 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.container.DockerDirectory;
 import dev.muster.worker.image.ImageService;
+import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.mount.MountFailure;
-import dev.muster.worker.mount.Unhurried;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.volume.LocalVolumes;
@@ -30,9 +30,9 @@ final class TaskMounts {
 
     private final LocalVolumes volumes;
     private final ImageService images;
-    private final TaskMemory memory;
+    private final TaskTmpfs memory;
 
-    TaskMounts(LocalVolumes volumes, ImageService images, TaskMemory memory) {
+    TaskMounts(LocalVolumes volumes, ImageService images, TaskTmpfs memory) {
         this.volumes = volumes;
         this.images = images;
         this.memory = memory;
@@ -134,7 +134,7 @@ final class TaskMounts {
     private Path subpath(String taskId, Volume volume, String subpath) {
         var what = "subpath " + subpath + " of volume " + volume.name();
         try {
-            return Unhurried.call(
+            return BlockingCalls.call(
                             "subpath-" + volume.name(),
                             TIMEOUT,
                             () -> held(taskId, volume, subpath),

@@ -47,7 +47,7 @@ public final class TaskNetworks {
 
     private Set<String> inForce = Set.of();
     private Optional<OverlayTables> programmed = Optional.empty();
-    private final NetworkWishes wishes = new NetworkWishes();
+    private final RequiredAttachments wishes = new RequiredAttachments();
     private Set<Integer> reserved = Set.of();
     private Set<InetSocketAddress> closed = Set.of();
     private volatile BiConsumer<String, String> lost = (id, why) -> {};
@@ -185,7 +185,7 @@ public final class TaskNetworks {
         }
     }
 
-    public NetworkWishes wishes() {
+    public RequiredAttachments wishes() {
         return wishes;
     }
 

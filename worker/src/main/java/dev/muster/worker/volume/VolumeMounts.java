@@ -1,9 +1,9 @@
 package dev.muster.worker.volume;
 
+import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Mounts;
-import dev.muster.worker.mount.Unhurried;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class VolumeMounts {
                 mountNow(volume, options);
                 return volume;
             };
-            var mounted = Unhurried.call("mount-" + volume.name(), TIMEOUT, work, any -> late.run());
+            var mounted = BlockingCalls.call("mount-" + volume.name(), TIMEOUT, work, any -> late.run());
             if (mounted.isEmpty()) {
                 throw new VolumeFailure(
                         VolumeFailure.Kind.IO,

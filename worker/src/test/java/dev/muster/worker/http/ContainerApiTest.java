@@ -16,9 +16,9 @@ import dev.muster.http.HttpServer;
 import dev.muster.http.UserRole;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.task.AssignedTask;
+import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskLab;
 import dev.muster.worker.task.TaskNames;
-import dev.muster.worker.task.TaskRoster;
 import dev.muster.worker.usage.HostUsage;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ class ContainerApiTest {
     Path directory;
 
     private TaskLab lab;
-    private TaskRoster roster;
+    private TaskControllers roster;
     private HttpServer server;
     private Client client;
     private volatile UserRole role = UserRole.ADMIN;
@@ -51,7 +51,7 @@ class ContainerApiTest {
     @BeforeEach
     void run() {
         lab = new TaskLab(directory).withNetworks();
-        roster = new TaskRoster(lab.services, new TaskLab.Reports());
+        roster = new TaskControllers(lab.services, new TaskLab.Reports());
         roster.assign(task(1, RestartPolicy.Condition.ANY));
         roster.assign(task(2, RestartPolicy.Condition.NONE));
         await("both run", () -> roster.running().size() == 2);
@@ -102,7 +102,7 @@ class ContainerApiTest {
         assertThat(roster.problems()).containsExactly(problem);
 
         roster.close();
-        roster = new TaskRoster(lab.services, new TaskLab.Reports());
+        roster = new TaskControllers(lab.services, new TaskLab.Reports());
         roster.assign(task(1, RestartPolicy.Condition.ANY));
         await("the pause is found", () -> !roster.problems().isEmpty());
         assertThat(roster.problems()).containsExactly(problem);

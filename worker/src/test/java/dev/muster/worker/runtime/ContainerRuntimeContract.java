@@ -90,8 +90,7 @@ public interface ContainerRuntimeContract {
         runtime().create(plan);
         runtime().start(plan.id());
         assertThat(runtime().kill(plan.id(), 9, false)).isTrue();
-        assertThat(runtime().await(plan.id(), TIMEOUT).orElseThrow().exitCode())
-                .isEqualTo(137);
+        assertThat(runtime().await(plan.id(), TIMEOUT).orElseThrow().exitCode()).isEqualTo(137);
         assertThat(runtime().kill(plan.id(), 9, false)).isFalse();
         assertThat(runtime().kill("nobody", 9, false)).isFalse();
     }

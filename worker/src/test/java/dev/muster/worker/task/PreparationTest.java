@@ -52,13 +52,13 @@ class PreparationTest {
 
     private TaskLab lab;
     private TaskLab.Reports reports;
-    private TaskRoster roster;
+    private TaskControllers roster;
 
     @BeforeEach
     void open() {
         lab = new TaskLab(directory).withNetworks();
         reports = new TaskLab.Reports();
-        roster = new TaskRoster(lab.services, reports);
+        roster = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach

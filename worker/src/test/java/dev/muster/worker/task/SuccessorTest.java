@@ -36,12 +36,12 @@ class SuccessorTest {
 
     private final TaskLab.Reports reports = new TaskLab.Reports();
     private TaskLab lab;
-    private TaskRoster roster;
+    private TaskControllers roster;
 
     @BeforeEach
     void open() {
         lab = new TaskLab(directory).withNetworks();
-        roster = new TaskRoster(lab.services, reports);
+        roster = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach
@@ -94,7 +94,7 @@ class SuccessorTest {
         if (daemonRestarts) {
             roster.close();
             lab = lab.restarted(directory).withNetworks();
-            roster = new TaskRoster(lab.services, reports);
+            roster = new TaskControllers(lab.services, reports);
         }
 
         assign(desired(old, TASK_SHUTDOWN));

@@ -27,7 +27,7 @@ class TaskRestartTest {
 
     private TaskLab lab;
     private TaskLab.Reports reports;
-    private TaskRoster roster;
+    private TaskControllers roster;
 
     @BeforeEach
     void open() {
@@ -37,7 +37,7 @@ class TaskRestartTest {
 
     private void begin() {
         reports = new TaskLab.Reports();
-        roster = new TaskRoster(lab.services, reports);
+        roster = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach

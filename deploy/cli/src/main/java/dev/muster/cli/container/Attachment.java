@@ -24,7 +24,7 @@ final class Attachment {
 
     private final Invocation invocation;
     private final String id;
-    private final Parts container;
+    private final JsonFields container;
     private final boolean terminal;
     private final boolean withInput;
     private final DetachKeys keys;
@@ -34,7 +34,7 @@ final class Attachment {
     Attachment(Invocation invocation, String name, boolean withInput) {
         this.invocation = invocation;
         this.keys = ExecCommand.keys(invocation);
-        this.container = Parts.parse(
+        this.container = JsonFields.parse(
                 invocation.daemon().json(ContainerRoutes.of(name, "json").toString()));
         this.id = container.at("Id").text();
         this.terminal = container.at("Config", "Tty").is();

@@ -62,7 +62,7 @@ final class ContainerLife {
 
     /** The exit code in the response to a wait request. */
     static int exitCode(InputStream answer) throws IOException {
-        return (int) Parts.parse(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
+        return (int) JsonFields.parse(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
                 .at("StatusCode")
                 .number();
     }
@@ -71,20 +71,21 @@ final class ContainerLife {
         List<String> words = invocation.arguments().rest();
         var path = ContainerRoutes.of(words.getFirst(), "top")
                 .with("ps_args", String.join(" ", words.subList(1, words.size())));
-        var processes = Parts.parse(invocation.daemon().json(path.toString()));
+        var processes = JsonFields.parse(invocation.daemon().json(path.toString()));
         var table = new Table().row(texts(processes.at("Titles")));
         processes.at("Processes").items().forEach(process -> table.row(texts(process)));
         invocation.console().out().print(table.render());
         return 0;
     }
 
-    private static List<String> texts(Parts list) {
-        return list.items().stream().map(Parts::text).toList();
+    private static List<String> texts(JsonFields list) {
+        return list.items().stream().map(JsonFields::text).toList();
     }
 
     static int changes(Invocation invocation) {
         var path = ContainerRoutes.of(invocation.arguments().first(), "changes");
-        for (var change : Parts.parse(invocation.daemon().json(path.toString())).items()) {
+        for (var change :
+                JsonFields.parse(invocation.daemon().json(path.toString())).items()) {
             invocation.print("CAD".charAt((int) change.at("Kind").number()) + " "
                     + change.at("Path").text());
         }

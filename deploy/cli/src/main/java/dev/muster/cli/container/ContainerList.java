@@ -75,7 +75,8 @@ final class ContainerList {
                 .with("limit", last > 0 ? "" + last : "")
                 .with("size", size)
                 .with("filters", filters(invocation.arguments().list("filter")));
-        var containers = Parts.parse(invocation.daemon().json(path.toString())).items();
+        var containers =
+                JsonFields.parse(invocation.daemon().json(path.toString())).items();
         boolean whole = invocation.is("no-trunc");
         if (invocation.is("quiet")) {
             containers.forEach(container -> invocation.print(id(container, whole)));
@@ -103,12 +104,12 @@ final class ContainerList {
         return filters.isEmpty() ? "" : Json.compact(filters);
     }
 
-    private static String id(Parts container, boolean whole) {
+    private static String id(JsonFields container, boolean whole) {
         var id = container.at("Id").text();
         return whole ? id : Words.shortId(id);
     }
 
-    private static Row row(Parts container, boolean whole, Instant now) {
+    private static Row row(JsonFields container, boolean whole, Instant now) {
         var made = Instant.ofEpochSecond(container.at("Created").number());
         var command = container.at("Command").text();
         var image = container.at("Image").text();
@@ -144,12 +145,12 @@ final class ContainerList {
         return networks.keySet().stream().map(String::valueOf).sorted().collect(Collectors.joining(","));
     }
 
-    private static String mount(Parts mount) {
+    private static String mount(JsonFields mount) {
         var name = mount.at("Name").text();
         return name.isEmpty() ? mount.at("Source").text() : name;
     }
 
-    static String name(Parts container) {
+    static String name(JsonFields container) {
         return container.at("Names").items().stream()
                 .map(name -> name.text().replaceFirst("^/", ""))
                 .collect(Collectors.joining(","));
@@ -159,7 +160,7 @@ final class ContainerList {
         return command.length() <= SHORT_COMMAND ? command : command.substring(0, SHORT_COMMAND - 1) + "…";
     }
 
-    private static String ports(Parts container) {
+    private static String ports(JsonFields container) {
         return container.at("Ports").items().stream()
                 .map(port -> (port.at("PublicPort").number() > 0
                                 ? port.at("IP").text() + ":"
@@ -170,7 +171,7 @@ final class ContainerList {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String size(Parts container) {
+    private static String size(JsonFields container) {
         return Bytes.onDisk(container.at("SizeRw").number()) + " (virtual "
                 + Bytes.onDisk(container.at("SizeRootFs").number()) + ")";
     }

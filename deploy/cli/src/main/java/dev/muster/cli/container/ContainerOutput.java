@@ -42,7 +42,7 @@ final class ContainerOutput {
     private static boolean hasTerminal(Invocation invocation, String container) {
         var json =
                 invocation.daemon().json(ContainerRoutes.of(container, "json").toString());
-        return Boolean.TRUE.equals(Parts.parse(json).at("Config", "Tty").value());
+        return Boolean.TRUE.equals(JsonFields.parse(json).at("Config", "Tty").value());
     }
 
     static void print(Invocation invocation, InputStream said, boolean terminal) throws IOException {

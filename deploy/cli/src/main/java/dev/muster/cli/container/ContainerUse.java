@@ -82,21 +82,21 @@ final class ContainerUse {
      * The statistics of the named containers, or of all. A container that disappears meanwhile is left out, unless the
      * user named it.
      */
-    private static Map<String, Parts> look(Invocation invocation) {
+    private static Map<String, JsonFields> look(Invocation invocation) {
         List<String> named = invocation.arguments().rest();
         var wanted = named;
         if (named.isEmpty()) {
             var path = ContainerRoutes.LIST.with("all", invocation.is("all"));
-            wanted = Parts.parse(invocation.daemon().json(path.toString())).items().stream()
+            wanted = JsonFields.parse(invocation.daemon().json(path.toString())).items().stream()
                     .map(container -> container.at("Id").text())
                     .toList();
         }
-        Map<String, Parts> found = new java.util.LinkedHashMap<>();
+        Map<String, JsonFields> found = new java.util.LinkedHashMap<>();
         for (var container : wanted) {
             var path =
                     ContainerRoutes.of(container, "stats").with("stream", "0").with("one-shot", true);
             try {
-                found.put(container, Parts.parse(invocation.daemon().json(path.toString())));
+                found.put(container, JsonFields.parse(invocation.daemon().json(path.toString())));
             } catch (DaemonFailure failure) {
                 if (!named.isEmpty() || !failure.isNotFound()) {
                     throw failure;
@@ -106,7 +106,7 @@ final class ContainerUse {
         return found;
     }
 
-    private static Row row(Parts now, @org.jspecify.annotations.Nullable Parts before, boolean whole) {
+    private static Row row(JsonFields now, @org.jspecify.annotations.Nullable JsonFields before, boolean whole) {
         long used = now.at("memory_stats", "usage").number();
         long limit = now.at("memory_stats", "limit").number();
         Map<String, Long> disk = new HashMap<>();
@@ -117,8 +117,8 @@ final class ContainerUse {
         long received = 0;
         long sent = 0;
         for (Object network : now.at("networks").map().values()) {
-            received += new Parts(network).at("rx_bytes").number();
-            sent += new Parts(network).at("tx_bytes").number();
+            received += new JsonFields(network).at("rx_bytes").number();
+            sent += new JsonFields(network).at("tx_bytes").number();
         }
         var id = now.at("id").text();
         return Row.of(
@@ -141,7 +141,7 @@ final class ContainerUse {
     }
 
     /** The CPU usage as Docker counts it: 100 % is one processor. */
-    private static double processors(Parts now, @org.jspecify.annotations.Nullable Parts before) {
+    private static double processors(JsonFields now, @org.jspecify.annotations.Nullable JsonFields before) {
         if (before == null) {
             return 0;
         }

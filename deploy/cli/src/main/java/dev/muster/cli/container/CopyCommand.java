@@ -89,10 +89,11 @@ final class CopyCommand {
         return 0;
     }
 
-    private Optional<Parts> status(Inside file) {
+    private Optional<JsonFields> status(Inside file) {
         try {
             var status = invocation.daemon().streams().head(file.archive().toString(), "x-docker-container-path-stat");
-            return Optional.of(Parts.parse(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
+            return Optional.of(
+                    JsonFields.parse(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
         } catch (DaemonFailure failure) {
             if (failure.isNotFound()) {
                 return Optional.empty();
@@ -101,7 +102,7 @@ final class CopyCommand {
         }
     }
 
-    private static boolean isDirectory(Parts status) {
+    private static boolean isDirectory(JsonFields status) {
         return (status.at("mode").number() & DIRECTORY) != 0;
     }
 

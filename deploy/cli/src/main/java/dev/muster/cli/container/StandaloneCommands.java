@@ -132,7 +132,7 @@ public final class StandaloneCommands {
 
     private static int ports(Invocation invocation) {
         var words = invocation.arguments().rest();
-        var ports = Parts.parse(invocation
+        var ports = JsonFields.parse(invocation
                         .daemon()
                         .json(ContainerRoutes.of(words.getFirst(), "json").toString()))
                 .at("NetworkSettings", "Ports");
@@ -151,7 +151,7 @@ public final class StandaloneCommands {
         return 0;
     }
 
-    private static List<String> addresses(Parts ports, String port) {
+    private static List<String> addresses(JsonFields ports, String port) {
         return ports.at(port).items().stream()
                 .map(bound ->
                         bound.at("HostIp").text() + ":" + bound.at("HostPort").text())

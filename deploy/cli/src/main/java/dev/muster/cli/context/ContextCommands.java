@@ -119,12 +119,12 @@ public final class ContextCommands {
     }
 
     static String current(Invocation invocation) {
-        return Choice.of(invocation.global(), invocation.console()).context();
+        return DaemonChoice.of(invocation.global(), invocation.console()).context();
     }
 
     /** The host of the default context, which the environment or the flags may set. */
     static String defaultHost(Invocation invocation) {
-        Choice choice = Choice.of(invocation.global(), invocation.console());
+        DaemonChoice choice = DaemonChoice.of(invocation.global(), invocation.console());
         return choice.host().isEmpty() ? DaemonAddress.DEFAULT : choice.host();
     }
 
@@ -224,7 +224,7 @@ public final class ContextCommands {
         CurrentContext.write(invocation.console(), name);
         invocation.print(name);
         invocation.console().warn("Current context is now \"" + name + "\"");
-        Choice.ofEnvironment(invocation.console())
+        DaemonChoice.ofEnvironment(invocation.console())
                 .ifPresent(choice -> invocation
                         .console()
                         .warn("Warning: " + choice.source()

@@ -1,6 +1,6 @@
 /**
  * Named daemons (contexts): {@code muster context …}, and how a command finds its daemon. Start with
- * {@link dev.muster.cli.context.Choice}. {@link dev.muster.cli.context.ContextStore} shares its files with Docker's
+ * {@link dev.muster.cli.context.DaemonChoice}. {@link dev.muster.cli.context.ContextStore} shares its files with Docker's
  * client. Depends on {@code command}, {@code settings}, {@code output} and {@code transport}.
  */
 @NullMarked

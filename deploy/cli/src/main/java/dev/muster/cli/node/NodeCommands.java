@@ -10,12 +10,12 @@ import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Inspection;
@@ -249,7 +249,7 @@ public final class NodeCommands {
 
     private static int update(Invocation invocation) {
         String name = invocation.arguments().first();
-        Amendment.make(() -> invocation
+        ReadModifyWrite.make(() -> invocation
                 .daemon()
                 .call(ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))));
         invocation.print(name);

@@ -5,10 +5,10 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.UpdateNodeRequest;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 
 /** {@code node promote} and {@code node demote}: set a node's desired role. The cluster then changes the role. */
 final class RoleCommands {
@@ -44,7 +44,7 @@ final class RoleCommands {
 
     /** Sets the desired role, and returns the node as it was before. */
     private static Node change(Invocation invocation, String name, NodeRole role) {
-        return Amendment.make(() -> {
+        return ReadModifyWrite.make(() -> {
             Node node = NodeNames.get(invocation, name);
             if (node.getSpec().getRole() != role) {
                 var request = UpdateNodeRequest.newBuilder()

@@ -9,8 +9,8 @@ import dev.muster.api.GetSecretRequest;
 import dev.muster.api.Secret;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.StackProgress;
 import dev.muster.cli.value.Pairs;
@@ -42,7 +42,7 @@ final class PayloadUpdate {
 
     static int secret(Invocation invocation) {
         ByteString data = data(invocation);
-        return finish(invocation, "secret", Amendment.make(() -> secret(invocation, data)));
+        return finish(invocation, "secret", ReadModifyWrite.make(() -> secret(invocation, data)));
     }
 
     private static Outcome secret(Invocation invocation, ByteString data) {
@@ -63,7 +63,7 @@ final class PayloadUpdate {
 
     static int config(Invocation invocation) {
         ByteString data = data(invocation);
-        return finish(invocation, "config", Amendment.make(() -> config(invocation, data)));
+        return finish(invocation, "config", ReadModifyWrite.make(() -> config(invocation, data)));
     }
 
     private static Outcome config(Invocation invocation, ByteString data) {

@@ -38,7 +38,7 @@ final class Convergence {
     private static final String FULL = "[==================================================>]";
     private static final String BAR = "==================================================";
 
-    private final LostCause lostCause = new LostCause();
+    private final RepeatedFailure lostCause = new RepeatedFailure();
     private Optional<Long> stableSinceNanos = Optional.empty();
     private boolean brokeOff;
     private Optional<String> rollback = Optional.empty();
@@ -66,7 +66,7 @@ final class Convergence {
         return new View(lines, view.converged(), end);
     }
 
-    /** Gives a service that keeps failing another chance: see {@link LostCause#forgive}. */
+    /** Gives a service that keeps failing another chance: see {@link RepeatedFailure#forgive}. */
     void forgive() {
         lostCause.forgive();
     }

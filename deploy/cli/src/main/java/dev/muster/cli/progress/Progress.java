@@ -29,10 +29,10 @@ public final class Progress {
 
     /** Returns when the service has converged; fails if its update or rollback stops, or waits for a failed service. */
     public void await(String serviceId) {
-        try (var farewell = new Farewell(invocation, quiet, "muster service ps " + serviceId, 0)) {
+        try (var farewell = new InterruptMessage(invocation, quiet, "muster service ps " + serviceId, 0)) {
             var convergence = new Convergence(true);
             Map<String, Convergence> dependencies = new HashMap<>();
-            var lastWords = new LastWords(invocation);
+            var lastWords = new LastOutput(invocation);
             new Watch(invocation, quiet).until(() -> {
                 Snapshot now = snapshot(serviceId);
                 View own = convergence.look(now, invocation.console().nanos().getAsLong());

@@ -70,30 +70,30 @@ public final class StackProgress {
      * @param unchanged names by id of services that probably run already: they are not watched again if they do
      */
     public void await(Map<String, String> changed, Map<String, String> unchanged, Optional<Duration> most) {
-        Map<String, Course> courses = new LinkedHashMap<>();
-        unchanged.forEach((id, name) -> courses.put(id, new Course(name, true)));
-        changed.forEach((id, name) -> courses.put(id, new Course(name, false)));
+        Map<String, ServiceProgress> courses = new LinkedHashMap<>();
+        unchanged.forEach((id, name) -> courses.put(id, new ServiceProgress(name, true)));
+        changed.forEach((id, name) -> courses.put(id, new ServiceProgress(name, false)));
         if (courses.isEmpty()) {
             return;
         }
-        var lastWords = new LastWords(invocation);
+        var lastWords = new LastOutput(invocation);
         long began = invocation.console().nanos().getAsLong();
-        try (var _ = new Farewell(invocation, quiet, command, INTERRUPTED)) {
+        try (var _ = new InterruptMessage(invocation, quiet, command, INTERRUPTED)) {
             new Watch(invocation, quiet).until(() -> {
                 look(courses);
-                View view = Course.together(List.copyOf(courses.values()), lastWords::message);
+                View view = ServiceProgress.together(List.copyOf(courses.values()), lastWords::message);
                 long nanos = invocation.console().nanos().getAsLong() - began;
                 if (view.end().isEmpty()
                         && most.isPresent()
                         && nanos >= most.get().toNanos()) {
-                    throw new CommandFailure(Course.open(most.get(), courses.values()), TIMEOUT);
+                    throw new CommandFailure(ServiceProgress.open(most.get(), courses.values()), TIMEOUT);
                 }
                 return view;
             });
         }
     }
 
-    private void look(Map<String, Course> courses) {
+    private void look(Map<String, ServiceProgress> courses) {
         List<String> waitedFor = courses.entrySet().stream()
                 .filter(course -> !course.getValue().ended())
                 .map(Map.Entry::getKey)
@@ -115,7 +115,7 @@ public final class StackProgress {
                             invocation.console().clock().instant());
         }
         if (waitedFor.stream().anyMatch(id -> courses.get(id).done())) {
-            courses.values().forEach(Course::retry);
+            courses.values().forEach(ServiceProgress::retry);
         }
     }
 

@@ -85,7 +85,7 @@ final class ServiceFlags {
                         "vip",
                         "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
                         _ -> {});
-        return common(Needs.create(flags), true);
+        return common(ServiceRequirements.create(flags), true);
     }
 
     static Flags update() {
@@ -125,7 +125,7 @@ final class ServiceFlags {
                         "",
                         "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
                         _ -> {});
-        return common(Needs.update(flags), false);
+        return common(ServiceRequirements.update(flags), false);
     }
 
     private static void addAndRemove(Flags flags, String name, String word, String what, Flag.Check check) {

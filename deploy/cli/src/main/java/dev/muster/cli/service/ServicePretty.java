@@ -63,7 +63,7 @@ final class ServicePretty {
         task(spec.getTask());
         out.line("Endpoint Mode", LetterCase.lower(spec.getEndpoint().getMode().name()));
         ports();
-        Needs.print(spec, out);
+        ServiceRequirements.print(spec, out);
         health(spec.getTask().getContainer());
         return out.toString();
     }

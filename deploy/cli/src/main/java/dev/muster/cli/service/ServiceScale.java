@@ -5,9 +5,9 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
 import dev.muster.cli.transport.DaemonFailure;
@@ -40,7 +40,7 @@ final class ServiceScale {
             String name = argument.substring(0, argument.indexOf('='));
             String value = argument.substring(argument.indexOf('=') + 1);
             try {
-                scaled.put(Amendment.make(() -> scale(invocation, name, value)), name);
+                scaled.put(ReadModifyWrite.make(() -> scale(invocation, name, value)), name);
                 invocation.print(name + " scaled to " + value);
             } catch (CommandFailure failure) {
                 problems.add(name + ": " + failure.getMessage());

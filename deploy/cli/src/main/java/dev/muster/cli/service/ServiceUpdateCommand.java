@@ -6,8 +6,8 @@ import dev.muster.api.PauseUpdateRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
 import dev.muster.cli.transport.DaemonFailure;
@@ -27,7 +27,7 @@ final class ServiceUpdateCommand {
             }
             return rollback(invocation);
         }
-        return finish(invocation, Amendment.make(() -> send(invocation, changed(invocation))));
+        return finish(invocation, ReadModifyWrite.make(() -> send(invocation, changed(invocation))));
     }
 
     private static UpdateServiceRequest changed(Invocation invocation) {

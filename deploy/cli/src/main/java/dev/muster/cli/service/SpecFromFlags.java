@@ -64,7 +64,7 @@ final class SpecFromFlags {
         EndpointSpec.Builder endpoint = EndpointSpec.newBuilder().setMode(SpecParts.endpointMode(flags));
         flags.list("publish").forEach(port -> endpoint.addAllPorts(PublishOption.parse(port)));
         spec.setEndpoint(endpoint).setTask(task());
-        Needs.put(flags, spec);
+        ServiceRequirements.put(flags, spec);
         return spec.build();
     }
 

@@ -70,7 +70,7 @@ final class SpecUpdate {
             spec.getEndpointBuilder().clearPorts().addAllPorts(ports);
         }
         spec.setTask(task(current.getTask()));
-        Needs.change(flags, spec);
+        ServiceRequirements.change(flags, spec);
         return spec.build();
     }
 

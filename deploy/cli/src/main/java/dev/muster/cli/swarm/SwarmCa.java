@@ -5,9 +5,9 @@ import dev.muster.api.ClusterSpec;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.RotationProgress;
@@ -46,7 +46,7 @@ final class SwarmCa {
             return 0;
         }
         check(flags);
-        Amendment.make(() -> rotate(invocation));
+        ReadModifyWrite.make(() -> rotate(invocation));
         if (flags.is("detach")) {
             return 0;
         }

@@ -12,11 +12,11 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.node.SilentManagers;
@@ -157,7 +157,7 @@ public final class SwarmCommands {
             throw new CommandFailure("unknown role " + role);
         }
         if (invocation.is("rotate")) {
-            Amendment.make(() -> rotateToken(invocation, worker));
+            ReadModifyWrite.make(() -> rotateToken(invocation, worker));
             if (!invocation.is("quiet")) {
                 invocation.print("Successfully rotated " + role + " join token.\n");
             }

@@ -9,9 +9,9 @@ import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.SilentManagers;
@@ -51,7 +51,7 @@ final class SwarmLock {
     static int key(Invocation invocation) {
         boolean quiet = invocation.is("quiet");
         if (invocation.is("rotate")) {
-            Amendment.make(() -> rotate(invocation));
+            ReadModifyWrite.make(() -> rotate(invocation));
             if (!quiet) {
                 // A manager that has just gone down is not yet known as silent, so no warning would name it.
                 invocation.print(

@@ -2,8 +2,8 @@ package dev.muster.cli.swarm;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.UpdateClusterRequest;
-import dev.muster.cli.command.Amendment;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 
@@ -22,7 +22,7 @@ final class SwarmUpdate {
             invocation.printHelp();
             return 0;
         }
-        boolean lockedNow = Amendment.make(() -> change(invocation));
+        boolean lockedNow = ReadModifyWrite.make(() -> change(invocation));
         invocation.print("Swarm updated.");
         if (lockedNow) {
             invocation.print("");

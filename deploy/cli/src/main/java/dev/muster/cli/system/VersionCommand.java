@@ -6,7 +6,7 @@ import dev.muster.api.VersionResponse;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.context.Choice;
+import dev.muster.cli.context.DaemonChoice;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.output.Inspection;
@@ -69,7 +69,7 @@ public final class VersionCommand {
     }
 
     private static String context(Invocation invocation) {
-        return Choice.of(invocation.global(), invocation.console()).context();
+        return DaemonChoice.of(invocation.global(), invocation.console()).context();
     }
 
     private static Map<String, Object> client(Invocation invocation, Build build) {

@@ -31,13 +31,13 @@ class FailedDependencyTest {
             "",
             "desired_state: TASK_RUNNING status { state: TASK_PENDING err: \"waits for migrate to complete\" }");
 
-    private static Course migration(boolean unchanged) {
-        var course = new Course("migrate", unchanged);
+    private static ServiceProgress migration(boolean unchanged) {
+        var course = new ServiceProgress("migrate", unchanged);
         course.neededBy(APP.service());
         return course;
     }
 
-    private static void look(Course course, Snapshot snapshot, long seconds) {
+    private static void look(ServiceProgress course, Snapshot snapshot, long seconds) {
         course.look(snapshot, seconds * 1_000_000_000L, Instant.ofEpochSecond(1000));
     }
 
@@ -51,7 +51,7 @@ class FailedDependencyTest {
     })
     void aFailedMigrationEndsTheWait(String spec, String update, boolean unchanged) {
         var migrate = migration(unchanged);
-        var app = new Course("app", unchanged);
+        var app = new ServiceProgress("app", unchanged);
         var failed = snapshot(
                 "migrate",
                 spec,
@@ -61,7 +61,8 @@ class FailedDependencyTest {
         look(migrate, failed, 0);
         look(migrate, failed, 3);
 
-        var view = Course.together(List.of(app, migrate, new Course("slow", false)), View.End.Failed::message);
+        var view = ServiceProgress.together(
+                List.of(app, migrate, new ServiceProgress("slow", false)), View.End.Failed::message);
 
         assertThat(view.end()).contains(new View.End.Failed("""
             migrate: task migrate.1 has failed, and is not tried again: exit 1

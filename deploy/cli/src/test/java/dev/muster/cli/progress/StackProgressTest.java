@@ -21,8 +21,8 @@ class StackProgressTest {
 
     private static final Instant NOW = Instant.ofEpochSecond(100);
 
-    private final Course web = new Course("s_web", false);
-    private final Course api = new Course("s_api", false);
+    private final ServiceProgress web = new ServiceProgress("s_web", false);
+    private final ServiceProgress api = new ServiceProgress("s_api", false);
 
     private static Snapshot snapshot(String update, String... tasks) {
         Service service = message(
@@ -34,12 +34,12 @@ class StackProgressTest {
                 Set.of("n"));
     }
 
-    private static void look(Course course, Snapshot snapshot, long nanos) {
+    private static void look(ServiceProgress course, Snapshot snapshot, long nanos) {
         course.look(snapshot, nanos, NOW);
     }
 
     private View together() {
-        return Course.together(List.of(web, api), View.End.Failed::message);
+        return ServiceProgress.together(List.of(web, api), View.End.Failed::message);
     }
 
     private List<String> lines() {
@@ -102,7 +102,7 @@ class StackProgressTest {
 
     @Test
     void doesNotMonitorTasksThatHaveRunLongEnough() {
-        Course old = new Course("s_old", true);
+        ServiceProgress old = new ServiceProgress("s_old", true);
         look(old, snapshot("", RUNNING.replace("TASK_RUNNING }", "TASK_RUNNING timestamp { seconds: 99 } }")), 0);
         assertThat(old.done()).isFalse();
         look(old, snapshot("", RUNNING.replace("TASK_RUNNING }", "TASK_RUNNING timestamp { seconds: 9 } }")), 1);
@@ -111,7 +111,7 @@ class StackProgressTest {
 
     @Test
     void anEarlierPauseIsNoFailureIfAllReplicasAreUpToDate() {
-        Course old = new Course("s_old", true);
+        ServiceProgress old = new ServiceProgress("s_old", true);
         look(old, snapshot("update_status { state: PAUSED }", RUNNING), 0);
         assertThat(old.done()).isTrue();
     }
@@ -121,7 +121,8 @@ class StackProgressTest {
         look(web, snapshot("", RUNNING), 0);
         look(web, snapshot("", RUNNING), 2_000_000_000L);
         look(api, snapshot("", FAILED), 0);
-        assertThat(Course.open(Duration.ofMinutes(2), List.of(web, api))).isEqualTo("""
+        assertThat(ServiceProgress.open(Duration.ofMinutes(2), List.of(web, api)))
+                .isEqualTo("""
             These services have not converged within 2m0s. The deploy goes on in the cluster.
             s_api: 0 out of 1 tasks, no such file\
             """);
@@ -135,7 +136,7 @@ class StackProgressTest {
                 api,
                 snapshot("update_status { state: PAUSED message: \"m\" } update_progress { failed_tasks: \"t\" }"),
                 0);
-        View view = Course.together(List.of(web, api), failed -> failed.message() + failed.task());
+        View view = ServiceProgress.together(List.of(web, api), failed -> failed.message() + failed.task());
         assertThat(view.end())
                 .contains(new View.End.Failed("s_api: service update paused: mOptional[t]", Optional.empty()));
     }

@@ -6,7 +6,7 @@ import dev.muster.manager.access.CertifiedCallers;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.trust.ApiSigner;
-import dev.muster.node.docker.DockerFrame;
+import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;
@@ -43,7 +43,7 @@ final class CertifiedListener implements AutoCloseable {
                 clock);
         this.certificate = new ListenerCertificate(host, node, Optional.of(clients));
         this.access = ApiRoutes.access(callers, host, part);
-        this.http = new HttpServer(new DockerFrame(
+        this.http = new HttpServer(new VersionNegotiation(
                 ApiRoutes.overTcp(access, host, part, metrics, problem),
                 host.build().version()));
     }

@@ -7,15 +7,15 @@ import dev.muster.http.HttpServer;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.MetricsTokens;
 import dev.muster.manager.dashboard.Dashboard;
+import dev.muster.manager.dashboard.DashboardContext;
 import dev.muster.manager.dashboard.FailureWatch;
-import dev.muster.manager.dashboard.Sight;
 import dev.muster.manager.dashboard.openid.OpenId;
+import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
-import dev.muster.manager.dashboard.session.People;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.session.TrustedProxy;
-import dev.muster.manager.dashboard.view.Standing;
-import dev.muster.manager.peer.Absence;
+import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.peer.MissingQuorum;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.net.plan.EgressPool;
 import dev.muster.net.plan.InterfaceAddress;
@@ -43,7 +43,7 @@ final class DashboardListener implements AutoCloseable {
     private final Host host;
     private final NodeIdentity node;
     private final ManagerNode manager;
-    private final DoorSettings settings;
+    private final DashboardSettings settings;
     private final DashboardCertificate certificate;
     private final Optional<TrustedProxy> proxy;
     private final FailureWatch failures;
@@ -57,7 +57,7 @@ final class DashboardListener implements AutoCloseable {
             Host host,
             NodeIdentity node,
             ManagerNode manager,
-            DoorSettings settings,
+            DashboardSettings settings,
             LoginCodes codes,
             MetricsRoutes metrics,
             int port) {
@@ -80,7 +80,7 @@ final class DashboardListener implements AutoCloseable {
         var random = host.sources().secureRandom();
         var sessions = new Sessions(() -> manager.keys().shared("dashboard"), this::state, clock);
         this.failures = new FailureWatch(manager.states(), clock);
-        var sight = new Sight(
+        var context = new DashboardContext(
                 this::state,
                 manager.usage(),
                 failures::lastHour,
@@ -89,10 +89,10 @@ final class DashboardListener implements AutoCloseable {
                 this::contact,
                 clock);
         this.dashboard = new Dashboard(
-                sight,
+                context,
                 codes,
                 sessions,
-                new People(sessions, proxy),
+                new Identities(sessions, proxy),
                 settings.provider().map(provider -> new OpenId(provider, sessions::seal, random, clock)),
                 random);
         this.http = new HttpServer(new DashboardMetrics(
@@ -103,15 +103,15 @@ final class DashboardListener implements AutoCloseable {
         return manager.states().current();
     }
 
-    private Standing.Contact contact() {
-        Optional<Absence> absence = manager.absence();
-        return new Standing.Contact(
+    private Freshness.Contact contact() {
+        Optional<MissingQuorum> absence = manager.absence();
+        return new Freshness.Contact(
                 node.nodeId(),
                 manager.leaderless(),
-                absence.map(Absence::answering).orElse(0),
-                absence.map(Absence::all).orElse(0),
-                absence.map(Absence::silent).orElse(Set.of()),
-                absence.map(Absence::text).orElse(""));
+                absence.map(MissingQuorum::answering).orElse(0),
+                absence.map(MissingQuorum::all).orElse(0),
+                absence.map(MissingQuorum::silent).orElse(Set.of()),
+                absence.map(MissingQuorum::text).orElse(""));
     }
 
     /** The port is open when this returns. A failure leaves nothing behind. */
@@ -220,10 +220,10 @@ final class DashboardListener implements AutoCloseable {
     }
 
     /** The facts to store for this host's next start. */
-    DoorMemory memory(Cluster cluster) {
-        Standing standing =
-                Standing.of(state(), contact(), host.sources().clock().instant());
-        return new DoorMemory(cluster.getId(), publicAddress().toString(), standing.others());
+    DashboardStateFile memory(Cluster cluster) {
+        Freshness standing =
+                Freshness.of(state(), contact(), host.sources().clock().instant());
+        return new DashboardStateFile(cluster.getId(), publicAddress().toString(), standing.others());
     }
 
     /** Why the operator's certificate or proxy cannot be used; empty if there is no problem. */

@@ -32,10 +32,10 @@ public final class DashboardSite implements AutoCloseable {
     private final ClusterPart part;
     private final MetricsRoutes metrics;
     private final Path marker;
-    private final DoorSettings settings;
+    private final DashboardSettings settings;
     private final LoginCodes codes;
-    private final DashboardPorch porch;
-    private final ManagerPulse pulse;
+    private final PlaceholderListener placeholder;
+    private final ManagerComponent pulse;
     private Optional<DashboardListener> site = Optional.empty();
     private volatile Optional<Supplier<SslContext>> lastCertificate = Optional.empty();
     private volatile String problem = "";
@@ -50,12 +50,12 @@ public final class DashboardSite implements AutoCloseable {
         this.host = host;
         this.part = part;
         this.marker = host.options().dataDir.resolve("dashboard");
-        this.settings = DoorSettings.of(host.options(), host.sources().clock());
+        this.settings = DashboardSettings.of(host.options(), host.sources().clock());
         settings.warning().ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, "{0}", warning));
         this.codes =
                 new LoginCodes(host.sources().secureRandom(), host.sources().clock());
-        this.porch = new DashboardPorch(host, part, PORT);
-        this.pulse = new ManagerPulse("dashboard", host, part, new ManagerPulse.Life() {
+        this.placeholder = new PlaceholderListener(host, part, PORT);
+        this.pulse = new ManagerComponent("dashboard", host, part, new ManagerComponent.Life() {
             @Override
             public void attend(ClusterStates states) {
                 DashboardSite.this.attend(states.current().cluster());
@@ -80,12 +80,12 @@ public final class DashboardSite implements AutoCloseable {
 
     private void attend(Optional<Cluster> cluster) {
         try {
-            Optional<DoorMemory> memory = DoorMemory.load(marker);
+            Optional<DashboardStateFile> memory = DashboardStateFile.load(marker);
             if (cluster.isEmpty()) {
-                porch.attend(memory, lastCertificate);
+                placeholder.attend(memory, lastCertificate);
             } else if (cluster.get().getDashboard().getOpened()
                     || memory.filter(one -> one.isOf(cluster.get().getId())).isPresent()) {
-                porch.close();
+                placeholder.close();
                 DashboardListener open = follow();
                 problem = open.problem();
                 tellOthers(open, cluster.get());
@@ -154,8 +154,8 @@ public final class DashboardSite implements AutoCloseable {
         } else {
             site.get().follow(cluster);
         }
-        DoorMemory now = site.get().memory(cluster);
-        if (!DoorMemory.load(marker).equals(Optional.of(now))) {
+        DashboardStateFile now = site.get().memory(cluster);
+        if (!DashboardStateFile.load(marker).equals(Optional.of(now))) {
             now.save(marker);
         }
         return site.get();
@@ -164,7 +164,7 @@ public final class DashboardSite implements AutoCloseable {
     private synchronized void shut() {
         site.ifPresent(DashboardListener::close);
         site = Optional.empty();
-        porch.close();
+        placeholder.close();
     }
 
     @Override

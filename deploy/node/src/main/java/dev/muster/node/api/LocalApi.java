@@ -6,7 +6,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
-import dev.muster.node.docker.DockerFrame;
+import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
@@ -68,7 +68,7 @@ public final class LocalApi implements AutoCloseable {
         UploadedBackup.forget(host.options().dataDir);
         Path socket = host.options().socketPath();
         SocketMounts.renew(host.worker().containers(), socket);
-        ready.complete(new DockerFrame(routes, host.build().version()));
+        ready.complete(new VersionNegotiation(routes, host.build().version()));
         LOG.log(
                 System.Logger.Level.INFO,
                 "musterd {0} listens on {1}",

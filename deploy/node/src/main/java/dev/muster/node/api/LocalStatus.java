@@ -11,7 +11,7 @@ import dev.muster.api.VersionResponse;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.node.docker.DockerFrame;
+import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.node.host.DiskWarnings;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostFacts;
@@ -98,8 +98,8 @@ final class LocalStatus {
                 .setOs("linux")
                 .setArchitecture(host.facts().architecture())
                 .setKernelVersion(host.facts().kernel())
-                .setApiVersion(DockerFrame.NEWEST)
-                .setMinApiVersion(DockerFrame.OLDEST)
+                .setApiVersion(VersionNegotiation.NEWEST)
+                .setMinApiVersion(VersionNegotiation.OLDEST)
                 .setContainerdVersion(host.containerdVersion())
                 .setOciRuntime(worker.ociRuntime().program())
                 .setOciRuntimeVersion(worker.ociRuntime().version())

@@ -5,7 +5,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.HttpServer;
 import dev.muster.http.UserRole;
-import dev.muster.node.docker.DockerFrame;
+import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;
@@ -30,7 +30,7 @@ final class OwnAuthorityListener implements AutoCloseable {
         this.tls = tls;
         var routes = ApiRoutes.overTcp(
                 ApiRoutes.access(OwnAuthorityListener::caller, host, part), host, part, metrics, () -> "");
-        this.http = new HttpServer(new DockerFrame(routes, host.build().version()));
+        this.http = new HttpServer(new VersionNegotiation(routes, host.build().version()));
     }
 
     /**

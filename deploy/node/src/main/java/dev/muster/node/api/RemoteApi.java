@@ -26,7 +26,7 @@ public final class RemoteApi implements AutoCloseable {
     private final ClusterPart part;
     private final Optional<InetSocketAddress> address;
     private final MetricsRoutes metrics;
-    private final ManagerPulse pulse;
+    private final ManagerComponent pulse;
     private final Optional<OwnAuthorityListener> own;
     private Optional<CertifiedListener> listener = Optional.empty();
     private volatile String problem = "";
@@ -42,7 +42,7 @@ public final class RemoteApi implements AutoCloseable {
         this.part = part;
         this.address = Optional.ofNullable(host.options().dockerAddress).map(RemoteApi::address);
         this.own = OwnAuthorityListener.of(host, part, metrics);
-        this.pulse = new ManagerPulse("remote-api", host, part, new ManagerPulse.Life() {
+        this.pulse = new ManagerComponent("remote-api", host, part, new ManagerComponent.Life() {
             @Override
             public void attend(ClusterStates states) {
                 attempt(states);

@@ -10,8 +10,8 @@ import dev.muster.manager.control.ContainerCalls;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.Execs;
 import dev.muster.manager.http.ContainerRelay;
-import dev.muster.manager.write.Acting;
 import dev.muster.manager.write.AuditLog;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.node.docker.ContainerPlaces.Place;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
@@ -158,11 +158,11 @@ public final class DockerContainers {
      */
     private void note(Place place, String deed, String detail) {
         var control = manager.get();
-        var actor = Acting.current();
+        var actor = CurrentActor.current();
         if (control.isPresent() && actor.isPresent()) {
             Thread.ofVirtual()
                     .name("container-record")
-                    .start(() -> Acting.as(actor.get(), () -> {
+                    .start(() -> CurrentActor.as(actor.get(), () -> {
                         try {
                             control.get().containers().record(place.task(), deed, detail);
                         } catch (RpcFailure e) {

@@ -3,7 +3,7 @@
  * (versions, headers, ping), and the calls that work without a cluster (version, info, init, join, leave). The manager
  * handles cluster objects, and the worker handles containers.
  *
- * <p>Start reading at {@link dev.muster.node.docker.DockerFrame}.
+ * <p>Start reading at {@link dev.muster.node.docker.VersionNegotiation}.
  */
 @NullMarked
 package dev.muster.node.docker;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The manager on this host. It starts and stops with the manager role, and neither affects containers. One thread at a
  * time starts or stops it; any thread may read.
  */
-final class LocalManager implements RoleKeeper.Manager, AutoCloseable {
+final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LocalManager.class.getName());
     static final Duration OWN_LOG = Duration.ofSeconds(30);
 

@@ -35,7 +35,7 @@ public final class Member implements AutoCloseable {
     private final LocalManager manager;
     private final ManagerContacts contacts;
     private final CertificateRenewer renewer;
-    private final RoleKeeper role;
+    private final RoleSwitcher role;
     private final CountDownLatch session = new CountDownLatch(1);
     private volatile String refusal = "";
 
@@ -57,7 +57,7 @@ public final class Member implements AutoCloseable {
                 current -> enrollment.renew(current, contacts.ownLast(), RENEWAL),
                 host.sources().clock(),
                 host.sources().random().split());
-        this.role = new RoleKeeper(
+        this.role = new RoleSwitcher(
                 tls,
                 manager,
                 renewer::renewNow,
@@ -131,12 +131,12 @@ public final class Member implements AutoCloseable {
                 && manager().map(node -> node.awaitMember(bound)).orElse(false);
     }
 
-    /** Gives up the manager role gracefully, if possible: see {@link Resignation}. */
+    /** Gives up the manager role gracefully, if possible: see {@link SelfDemotion}. */
     void resign() {
         if (!contacts.others().isEmpty()) {
             manager()
                     .ifPresent(manager ->
-                            Resignation.hand(manager.control(), identity().nodeId(), role));
+                            SelfDemotion.hand(manager.control(), identity().nodeId(), role));
         }
     }
 

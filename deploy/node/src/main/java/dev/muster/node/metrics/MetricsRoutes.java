@@ -11,9 +11,9 @@ import dev.muster.metrics.Families;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
-import dev.muster.worker.metrics.ContainerFigures;
-import dev.muster.worker.metrics.DeviceFigures;
-import dev.muster.worker.metrics.HostFigures;
+import dev.muster.worker.metrics.ContainerMetrics;
+import dev.muster.worker.metrics.DeviceMetrics;
+import dev.muster.worker.metrics.HostMetrics;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.IOException;
@@ -36,21 +36,21 @@ public final class MetricsRoutes {
 
     public MetricsRoutes(Host host, ClusterPart part) {
         this.part = part;
-        var figures = new DaemonFigures(host, part);
+        var metrics = new DaemonMetrics(host, part);
         var registry = host.meters().getPrometheusRegistry();
         var nanoTime = host.sources().nanoTime();
         this.daemon = new SharedPage(
                 out -> {
-                    write(out, figures::add);
+                    write(out, metrics::add);
                     // Micrometer's maxima cover a short time, so they mislead if scrapes are rare.
                     var counted = registry.scrape(name -> !name.endsWith("_seconds_max"));
                     PrometheusTextFormatWriter.create().write(out, counted, EscapingScheme.UNDERSCORE_ESCAPING);
                 },
                 nanoTime);
-        var devices = new DeviceFigures(PROC, host.options().namePrefix);
-        ContainerFigures inside = host.worker().containerFigures(devices, host.options().metricsContainerLabels);
+        var devices = new DeviceMetrics(PROC, host.options().namePrefix);
+        ContainerMetrics inside = host.worker().containerMetrics(devices, host.options().metricsContainerLabels);
         this.containers = new SharedPage(out -> write(out, inside::add), nanoTime);
-        var kernel = new HostFigures(PROC, host.sources().clock());
+        var kernel = new HostMetrics(PROC, host.sources().clock());
         this.machine = new SharedPage(
                 out -> write(out, to -> {
                     kernel.add(to);
@@ -60,9 +60,9 @@ public final class MetricsRoutes {
                 nanoTime);
     }
 
-    private static void write(OutputStream out, Consumer<Families> figures) throws IOException {
+    private static void write(OutputStream out, Consumer<Families> metrics) throws IOException {
         var families = new Families();
-        figures.accept(families);
+        metrics.accept(families);
         families.write(out);
     }
 

@@ -39,7 +39,7 @@ class DockerRegistriesTest {
         var router = new Router(Access.ROOT);
         new DockerRegistries(this::find, (registry, auth) -> {}).addTo(router);
         Path socket = dir.resolve("docker.sock");
-        try (var server = new HttpServer(new DockerFrame(router, "0.1"));
+        try (var server = new HttpServer(new VersionNegotiation(router, "0.1"));
                 var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.listen(socket);
             channel.connect(UnixDomainSocketAddress.of(socket));

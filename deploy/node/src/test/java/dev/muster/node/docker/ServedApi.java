@@ -22,7 +22,7 @@ final class ServedApi implements AutoCloseable {
 
     ServedApi(Path directory, Router router) {
         this.socket = directory.resolve("api.sock");
-        this.server = new HttpServer(new DockerFrame(router, "0.1"));
+        this.server = new HttpServer(new VersionNegotiation(router, "0.1"));
         server.listen(socket);
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param people the names in the audit log, to choose from
  */
 public record AuditView(
-        Say say, Map<String, String> asked, List<String> people, List<String> actions, Page<Entry> entries) {
+        Summary say, Map<String, String> asked, List<String> people, List<String> actions, Page<Entry> entries) {
     /** The filters' parameter names. */
     public static final List<String> FILTERS = List.of("actor", "address", "action", "object", "since");
 
@@ -33,13 +33,13 @@ public record AuditView(
      *
      * @param query the query parameters
      */
-    public static AuditView of(Moment moment, Map<String, String> query, int page) {
+    public static AuditView of(PageModel moment, Map<String, String> query, int page) {
         Map<String, String> asked =
                 FILTERS.stream().collect(Collectors.toMap(name -> name, name -> query.getOrDefault(name, "")));
         List<Entry> all = entries(moment);
-        Say say = all.isEmpty()
-                ? new Say(Mark.NOT, "Nobody has changed anything yet.", "", "audit")
-                : new Say(
+        Summary say = all.isEmpty()
+                ? new Summary(Mark.NOT, "Nobody has changed anything yet.", "", "audit")
+                : new Summary(
                         Mark.OK,
                         "The latest entry is by " + all.getFirst().who() + ", "
                                 + all.getFirst().at().text() + " ago.",
@@ -51,7 +51,7 @@ public record AuditView(
                     ? Instant.MIN
                     : moment.now().minus(GoDuration.parse(asked.get("since").strip()));
         } catch (SyntaxFailure failure) {
-            say = new Say(Mark.WARN, "“" + asked.get("since") + "” is no time such as 30m or 24h.", "", "audit");
+            say = new Summary(Mark.WARN, "“" + asked.get("since") + "” is no time such as 30m or 24h.", "", "audit");
         }
         Instant from = since;
         List<Entry> found = all.stream()
@@ -72,7 +72,7 @@ public record AuditView(
     }
 
     /** The latest first. */
-    static List<Entry> entries(Moment moment) {
+    static List<Entry> entries(PageModel moment) {
         List<AuditEntry> entries = new ArrayList<>(moment.state().audit().values());
         Collections.reverse(entries);
         return entries.stream()

@@ -18,14 +18,14 @@ import java.util.TreeSet;
  * @param missing why a file cannot be changed here; empty if it can
  */
 public record DeployView(
-        Say say, String stack, List<StackFile> files, Set<String> variables, String note, String missing) {
+        Summary say, String stack, List<StackFile> files, Set<String> variables, String note, String missing) {
 
     /**
      * The files of the last deploy, or an empty one.
      *
      * @param reads whether the reader may see values of environment variables
      */
-    public static DeployView of(Moment moment, String name, boolean reads) {
+    public static DeployView of(PageModel moment, String name, boolean reads) {
         Optional<Stack> record = Optional.ofNullable(moment.state().stacks().get(name))
                 .filter(stack -> reads && stack.getFilesCount() > 0);
         List<StackFile> files = record.map(Stack::getFilesList).orElse(List.of());
@@ -38,7 +38,7 @@ public record DeployView(
                         + ". Deploy it from where it is: muster stack deploy -c " + file.getName() + " " + name)
                 .orElse("");
         return new DeployView(
-                new Say(
+                new Summary(
                         Mark.NOT,
                         name.isEmpty() ? "What do you want to deploy?" : "What is to change in " + name + "?",
                         "Nothing changes before you have seen what will.",

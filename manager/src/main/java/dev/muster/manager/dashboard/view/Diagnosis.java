@@ -22,7 +22,7 @@ import java.util.Optional;
 public record Diagnosis(String task, String where, String what, String hint) {
 
     /** Empty if all is well, or no task has failed. */
-    static Optional<Diagnosis> of(Moment moment, Service service, ServiceHealth health) {
+    static Optional<Diagnosis> of(PageModel moment, Service service, ServiceHealth health) {
         ClusterState state = moment.state();
         if (!health.mark().isTrouble()) {
             return Optional.empty();
@@ -31,7 +31,7 @@ public record Diagnosis(String task, String where, String what, String hint) {
         // A paused update may have left the old task running.
         return slot.flatMap(SlotHealth::last)
                 .or(() -> state.tasksByService(service.getId()).stream()
-                        .filter(task -> task.getRevision() == service.getRevision() && Endings.isFailure(state, task))
+                        .filter(task -> task.getRevision() == service.getRevision() && ExitTexts.isFailure(state, task))
                         .max(Comparator.comparing(
                                 task -> Timestamps.instant(task.getStatus().getTimestamp()))))
                 .map(task -> of(
@@ -42,16 +42,16 @@ public record Diagnosis(String task, String where, String what, String hint) {
                         slot.map(SlotHealth::times).orElse(1L)));
     }
 
-    private static Diagnosis of(Moment moment, Service service, ServiceHealth health, Task task, long times) {
+    private static Diagnosis of(PageModel moment, Service service, ServiceHealth health, Task task, long times) {
         ClusterState state = moment.state();
-        String node = Place.hostname(state, task.getNodeId());
+        String node = SlotView.hostname(state, task.getNodeId());
 
         String age = new Age(Timestamps.instant(task.getStatus().getTimestamp()), moment.now()).text();
         return new Diagnosis(
                 task.getId(),
                 (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)
                         + ", ended " + age + " ago",
-                Words.begun(Endings.how(state, task))
+                Words.begun(ExitTexts.how(state, task))
                         + (times > 1
                                 ? ", " + times + " times since " + new Age(health.since(), moment.now()).clock()
                                 : "")
@@ -65,7 +65,7 @@ public record Diagnosis(String task, String where, String what, String hint) {
                 .filter(ServiceVersion::getCurrent)
                 .filter(version -> !Timestamps.instant(version.getCreatedAt()).isAfter(health.since()))
                 .findFirst()
-                .map(version -> Changed.says(
+                .map(version -> RevisionChanges.says(
                         version.getRevision(),
                         version.getChangesList().stream()
                                 .map(FieldChange::getField)

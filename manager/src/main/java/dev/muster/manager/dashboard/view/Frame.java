@@ -24,15 +24,15 @@ public record Frame(
         long services,
         long nodes,
         boolean hasAccounts,
-        Say say,
-        Standing standing) {
+        Summary say,
+        Freshness standing) {
 
     /** Whether the reader's role includes another. */
     public boolean may(UserRole other) {
         return role.includes(other);
     }
 
-    public static Frame of(Moment moment, String page, String host, UserRole role, Say say, Standing standing) {
+    public static Frame of(PageModel moment, String page, String host, UserRole role, Summary say, Freshness standing) {
         ClusterState state = moment.state();
         Instant now = moment.now();
         String name = state.cluster()
@@ -59,9 +59,9 @@ public record Frame(
     }
 
     /** Old data must not read as good news of the present. */
-    private static Say dated(Say say, Standing standing, Instant now) {
+    private static Summary dated(Summary say, Freshness standing, Instant now) {
         return say.mark() == Mark.OK
-                ? new Say(
+                ? new Summary(
                         Mark.NOT,
                         "As of " + new Age(standing.asOf().orElse(now), now).clock() + ": " + say.sentence(),
                         say.more(),

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param fields that each form sends: which version of the cluster's settings was shown
  */
 public record HealthView(
-        Say say,
+        Summary say,
         List<Manager> managers,
         List<Certificate> certificates,
         List<ServiceView.Fact> facts,
@@ -34,7 +34,7 @@ public record HealthView(
 
     public record Certificate(String name, Mark mark, Age end) {}
 
-    public static HealthView of(Moment moment, Standing standing) {
+    public static HealthView of(PageModel moment, Freshness standing) {
         ClusterState state = moment.state();
         List<Manager> managers = state.managers().values().stream()
                 .sorted(Comparator.comparing((Node node) -> answers(node))
@@ -63,7 +63,7 @@ public record HealthView(
         return node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE;
     }
 
-    private static Manager manager(Moment moment, Node node, Standing standing) {
+    private static Manager manager(PageModel moment, Node node, Freshness standing) {
         // Without a majority, nobody can store that a manager has stopped answering.
         boolean answers = standing.closed()
                 ? standing.contact().answering() > 0
@@ -84,7 +84,7 @@ public record HealthView(
                 Meter.of(moment.state(), moment.usage(), node).disk());
     }
 
-    private static List<Certificate> certificates(Moment moment, Cluster cluster) {
+    private static List<Certificate> certificates(PageModel moment, Cluster cluster) {
         List<Certificate> certificates = new ArrayList<>();
         root(moment, cluster).ifPresent(certificates::add);
         moment.state().nodes().values().stream()
@@ -99,7 +99,7 @@ public record HealthView(
         return certificates;
     }
 
-    private static Optional<Certificate> root(Moment moment, Cluster cluster) {
+    private static Optional<Certificate> root(PageModel moment, Cluster cluster) {
         try {
             return Pem.readCertificates(cluster.getRootCa().getCertificatePem().toByteArray()).stream()
                     .findFirst()
@@ -113,13 +113,13 @@ public record HealthView(
         }
     }
 
-    private static Say say(ClusterState state) {
+    private static Summary say(ClusterState state) {
         int all = state.managers().size();
         long answering = Overview.answering(state);
         long mayFail = answering - (all / 2 + 1);
         String managers = Words.count(all, "manager", "managers");
         if (answering < all) {
-            return new Say(
+            return new Summary(
                     mayFail < 0 ? Mark.BAD : Mark.WARN,
                     answering + " of " + managers + (answering == 1 ? " answers." : " answer."),
                     mayFail > 0
@@ -128,8 +128,8 @@ public record HealthView(
                     "managers");
         }
         return mayFail > 0
-                ? new Say(Mark.OK, managers + ": " + (mayFail == 1 ? "one" : mayFail) + " may fail.", "", "health")
-                : new Say(
+                ? new Summary(Mark.OK, managers + ": " + (mayFail == 1 ? "one" : mayFail) + " may fail.", "", "health")
+                : new Summary(
                         Mark.WARN,
                         managers + ": none may fail.",
                         "With 3 managers, one may fail. Without a manager containers run on, and nothing can be"

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * @param lines the address from which the browser reads the lines; empty if there is nothing to read
  */
 public record LogsView(
-        Say say,
-        LogQuestion question,
+        Summary say,
+        LogSearch question,
         List<Chip> chips,
         List<String> services,
         List<String> nodes,
@@ -38,14 +38,14 @@ public record LogsView(
      *
      * @param without the page's address without this filter
      */
-    public record Chip(LogQuestion.Field field, String without) {}
+    public record Chip(LogSearch.Field field, String without) {}
 
     /** Whether the page follows new lines. */
     public boolean live() {
         return !lines.isEmpty() && question.until().isEmpty();
     }
 
-    public static LogsView of(Moment moment, LogQuestion question, boolean wrap, boolean times) {
+    public static LogsView of(PageModel moment, LogSearch question, boolean wrap, boolean times) {
         ClusterState state = moment.state();
         Optional<String> unknown = unknown(state, question);
         String problem = question.problem(moment.now()).orElse("");
@@ -71,40 +71,40 @@ public record LogsView(
                 question.words(),
                 readable
                         ? "/lines?follow=1&tail=500&"
-                                + LogQuestion.address(resolved(state, question).fields())
+                                + LogSearch.address(resolved(state, question).fields())
                         : "");
     }
 
-    private static List<LogQuestion.Field> looks(boolean wrap, boolean times) {
-        var fields = new ArrayList<LogQuestion.Field>();
+    private static List<LogSearch.Field> looks(boolean wrap, boolean times) {
+        var fields = new ArrayList<LogSearch.Field>();
         if (!wrap) {
-            fields.add(new LogQuestion.Field("wrap", "off"));
+            fields.add(new LogSearch.Field("wrap", "off"));
         }
         if (!times) {
-            fields.add(new LogQuestion.Field("times", "off"));
+            fields.add(new LogSearch.Field("times", "off"));
         }
         return fields;
     }
 
-    private static List<Chip> chips(LogQuestion question, List<LogQuestion.Field> looks) {
+    private static List<Chip> chips(LogSearch question, List<LogSearch.Field> looks) {
         var all = new ArrayList<>(question.fields());
         all.addAll(looks);
         return question.filters().stream()
                 .map(field -> new Chip(
                         field,
                         "/logs?"
-                                + LogQuestion.address(all.stream()
+                                + LogSearch.address(all.stream()
                                         .filter(other -> !other.equals(field))
                                         .toList())))
                 .toList();
     }
 
-    private static Say say(LogQuestion question, Optional<String> unknown) {
+    private static Summary say(LogSearch question, Optional<String> unknown) {
         if (question.isEmpty()) {
-            return new Say(Mark.NOT, "Whose lines do you want to read?", "", "logs");
+            return new Summary(Mark.NOT, "Whose lines do you want to read?", "", "logs");
         }
         if (unknown.isPresent()) {
-            return new Say(Mark.OFF, "There is no " + unknown.get() + ".", "", "logs");
+            return new Summary(Mark.OFF, "There is no " + unknown.get() + ".", "", "logs");
         }
         var who = Stream.concat(question.services().stream(), question.tasks().stream())
                 .toList();
@@ -112,12 +112,12 @@ public record LogsView(
         String place = question.nodes().isEmpty() ? "" : " on " + Words.list(question.nodes());
         String verb = who.size() == 1 ? " says" : " say";
         return question.words().isEmpty()
-                ? new Say(Mark.OK, "What " + subject + place + verb + ".", "", "logs")
-                : new Say(Mark.OK, "Lines of " + subject + place + " " + question.words() + ".", "", "logs");
+                ? new Summary(Mark.OK, "What " + subject + place + verb + ".", "", "logs")
+                : new Summary(Mark.OK, "Lines of " + subject + place + " " + question.words() + ".", "", "logs");
     }
 
     /** The first name in the query that matches no object. */
-    private static Optional<String> unknown(ClusterState state, LogQuestion question) {
+    private static Optional<String> unknown(ClusterState state, LogSearch question) {
         return Stream.of(
                         question.services().stream()
                                 .filter(name -> state.serviceNamed(name).isEmpty()
@@ -136,8 +136,8 @@ public record LogsView(
     }
 
     /** Replaces slot names with task ids: {@code web.2} is a different task after each restart. */
-    private static LogQuestion resolved(ClusterState state, LogQuestion question) {
-        return new LogQuestion(
+    private static LogSearch resolved(ClusterState state, LogSearch question) {
+        return new LogSearch(
                 question.services(),
                 question.tasks().stream()
                         .flatMap(name -> tasks(state, name).stream())

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A network's page: its members and their addresses. Pure. */
 public record NetworkView(
-        Say say,
+        Summary say,
         NetworksView.Row network,
         Map<String, String> fields,
         List<Member> members,
@@ -29,7 +29,7 @@ public record NetworkView(
     public record Member(String service, String address, long tasks) {}
 
     /** Empty if there is no such network. */
-    public static Optional<NetworkView> of(Moment moment, String nameOrId) {
+    public static Optional<NetworkView> of(PageModel moment, String nameOrId) {
         return moment.state()
                 .networkNamed(nameOrId)
                 .or(() -> moment.state().network(nameOrId))
@@ -37,7 +37,7 @@ public record NetworkView(
                 .map(network -> of(moment, network));
     }
 
-    private static NetworkView of(Moment moment, Network network) {
+    private static NetworkView of(PageModel moment, Network network) {
         ClusterState state = moment.state();
         var row = NetworksView.row(state, network);
         return new NetworkView(
@@ -50,13 +50,13 @@ public record NetworkView(
                 facts(moment, network));
     }
 
-    private static Say say(NetworksView.Row row) {
+    private static Summary say(NetworksView.Row row) {
         if (!row.error().isEmpty()) {
-            return new Say(Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), row.name());
+            return new Summary(Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), row.name());
         }
         long left = row.addresses().all() - row.addresses().taken();
         String free = Words.count(left, "address is", "addresses are") + " free.";
-        return new Say(
+        return new Summary(
                 row.mark(),
                 row.users().isNone()
                         ? "No service uses " + row.name() + "."
@@ -84,7 +84,7 @@ public record NetworkView(
                 .orElse("");
     }
 
-    private static List<ServiceView.Fact> facts(Moment moment, Network network) {
+    private static List<ServiceView.Fact> facts(PageModel moment, Network network) {
         var config = network.getIpam().getConfigsList().stream().findFirst();
         var age = new Age(Timestamps.instant(network.getMeta().getCreatedAt()), moment.now());
         return Stream.of(

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of networks: which services can reach each other, and whether addresses are running out. Pure. */
-public record NetworksView(Say say, Page<Row> networks) {
+public record NetworksView(Summary say, Page<Row> networks) {
 
     /**
      * A network.
@@ -107,13 +107,13 @@ public record NetworksView(Say say, Page<Row> networks) {
                         .collect(Collectors.joining(", "));
     }
 
-    private static Say say(List<Row> rows) {
+    private static Summary say(List<Row> rows) {
         List<String> unused = rows.stream().filter(Row::removes).map(Row::name).toList();
         return rows.stream()
                 .filter(row -> row.mark().isTrouble())
                 .findFirst()
                 .map(row -> row.error().isEmpty()
-                        ? new Say(
+                        ? new Summary(
                                 Mark.WARN,
                                 row.name() + " has "
                                         + Words.count(
@@ -124,8 +124,9 @@ public record NetworksView(Say say, Page<Row> networks) {
                                         + " left.",
                                 "Tasks that find none wait. A network with a larger subnet helps.",
                                 "addresses run out")
-                        : new Say(Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), "no subnet"))
-                .orElseGet(() -> new Say(
+                        : new Summary(
+                                Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), "no subnet"))
+                .orElseGet(() -> new Summary(
                         Mark.OK,
                         rows.size() == 1
                                 ? "The network has free addresses."

@@ -50,11 +50,11 @@ public final class NodeEvents {
     private static Optional<Event> of(ClusterState all, Task task, Instant now) {
         TaskState state = task.getStatus().getState();
         String name = task.getServiceName() + (task.getSlot() == 0 ? "" : "." + task.getSlot());
-        Mark mark = Roll.dot(task).mark();
+        Mark mark = TaskGrid.dot(task).mark();
         String text = switch (state) {
             case TASK_RUNNING -> " runs";
-            case TASK_FAILED, TASK_REJECTED -> " failed: " + Endings.how(all, task);
-            case TASK_COMPLETE, TASK_SHUTDOWN, TASK_ORPHANED -> " " + Endings.how(all, task);
+            case TASK_FAILED, TASK_REJECTED -> " failed: " + ExitTexts.how(all, task);
+            case TASK_COMPLETE, TASK_SHUTDOWN, TASK_ORPHANED -> " " + ExitTexts.how(all, task);
             default -> "";
         };
         return text.isEmpty()

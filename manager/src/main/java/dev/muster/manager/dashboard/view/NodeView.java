@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param more the number of tasks that are not shown
  */
 public record NodeView(
-        Say say,
+        Summary say,
         String name,
         String reference,
         Acts acts,
@@ -70,7 +70,7 @@ public record NodeView(
      *
      * @param audit whether to show who has changed it
      */
-    public static Optional<NodeView> of(Moment moment, String nameOrId, boolean audit) {
+    public static Optional<NodeView> of(PageModel moment, String nameOrId, boolean audit) {
         var called = moment.state().nodesCalled(nameOrId);
         return moment.state()
                 .node(nameOrId)
@@ -78,15 +78,15 @@ public record NodeView(
                 .map(node -> of(moment, node, audit));
     }
 
-    private static NodeView of(Moment moment, Node node, boolean audit) {
+    private static NodeView of(PageModel moment, Node node, boolean audit) {
         ClusterState state = moment.state();
         List<Task> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
                 .map(task -> new Task(
                         task.getServiceName(),
                         task.getSlot() == 0 ? "" : Long.toString(task.getSlot()),
-                        Roll.dot(task).mark(),
-                        Roll.dot(task).word(),
+                        TaskGrid.dot(task).mark(),
+                        TaskGrid.dot(task).word(),
                         new Age(Timestamps.instant(task.getStatus().getTimestamp()), moment.now())))
                 .sorted(Comparator.comparing((Task task) -> task.mark() == Mark.OK)
                         .thenComparing(Task::service))
@@ -111,15 +111,15 @@ public record NodeView(
                 facts(moment, node));
     }
 
-    private static Say say(Moment moment, Node node, int tasks) {
+    private static Summary say(PageModel moment, Node node, int tasks) {
         String name = node.getDescription().getHostname();
         boolean trouble = Nodes.mark(node).isTrouble();
         String there = Words.count(tasks, "task is", "tasks are") + " there.";
         String problems = Nodes.problems(node);
         if (!problems.isEmpty()) {
-            return new Say(Mark.WARN, name + " " + Nodes.FAILING + ".", problems + " " + there, name);
+            return new Summary(Mark.WARN, name + " " + Nodes.FAILING + ".", problems + " " + there, name);
         }
-        return new Say(
+        return new Summary(
                 Nodes.mark(node),
                 name + " is " + Nodes.says(node)
                         + (trouble ? " since " + Nodes.since(node, moment.now()).moment() : "") + ".",
@@ -148,7 +148,7 @@ public record NodeView(
                 node.getStatus().getState() != NodeState.NODE_READY);
     }
 
-    private static List<Resource> resources(Moment moment, Node node) {
+    private static List<Resource> resources(PageModel moment, Node node) {
         var has = node.getDescription().getResources();
         var load = moment.state().load(node.getId());
         var meter = Meter.of(moment.state(), moment.usage(), node);
@@ -168,14 +168,14 @@ public record NodeView(
                 .toPlainString();
     }
 
-    private static List<ServiceView.Fact> facts(Moment moment, Node node) {
+    private static List<ServiceView.Fact> facts(PageModel moment, Node node) {
         NodeDescription description = node.getDescription();
         String certificate = Nodes.certificateEnd(node, moment.now())
                 .map(end -> end.ends() + ", on " + end.moment())
                 .orElse("");
         return Stream.of(
                         new ServiceView.Fact("id", node.getId()),
-                        new ServiceView.Fact("role", Roll.role(node)),
+                        new ServiceView.Fact("role", TaskGrid.role(node)),
                         new ServiceView.Fact("address", node.getStatus().getAddress()),
                         new ServiceView.Fact("version", description.getEngineVersion()),
                         new ServiceView.Fact(

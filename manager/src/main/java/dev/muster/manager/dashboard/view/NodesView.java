@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The list of nodes, which shows the hosts that have problems. Pure. */
-public record NodesView(Say say, Page<Row> nodes) {
+public record NodesView(Summary say, Page<Row> nodes) {
 
     /**
      * A node.
@@ -28,7 +28,7 @@ public record NodesView(Say say, Page<Row> nodes) {
             String labels,
             boolean drains) {}
 
-    public static NodesView of(Moment moment, String filter, int page) {
+    public static NodesView of(PageModel moment, String filter, int page) {
         List<Node> nodes = moment.state().nodes().values().stream()
                 .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
                         .thenComparing(node -> node.getDescription().getHostname()))
@@ -43,7 +43,7 @@ public record NodesView(Say say, Page<Row> nodes) {
                         page));
     }
 
-    private static Row row(Moment moment, Node node) {
+    private static Row row(PageModel moment, Node node) {
         ClusterState state = moment.state();
         boolean leads = node.getManagerStatus().getLeader();
         return new Row(
@@ -73,7 +73,7 @@ public record NodesView(Say say, Page<Row> nodes) {
                 .orElse("");
     }
 
-    private static Say say(List<Node> nodes, Instant now) {
+    private static Summary say(List<Node> nodes, Instant now) {
         List<Node> down =
                 nodes.stream().filter(node -> Nodes.mark(node).isTrouble()).toList();
         List<Node> off =
@@ -81,7 +81,7 @@ public record NodesView(Say say, Page<Row> nodes) {
         int all = nodes.size();
         if (down.isEmpty()) {
             String ready = all == 1 ? "The node is ready." : "All " + all + " nodes are ready.";
-            return new Say(
+            return new Summary(
                     Mark.OK,
                     ready,
                     off.isEmpty() ? "" : names(off) + (off.size() == 1 ? " takes" : " take") + " no new tasks.",
@@ -89,7 +89,7 @@ public record NodesView(Say say, Page<Row> nodes) {
         }
         String ready = (all - down.size()) + " of " + Words.count(all, "node is", "nodes are") + " ready.";
         Node first = down.getFirst();
-        return new Say(
+        return new Summary(
                 Mark.BAD,
                 down.size() == 1
                         ? ready + " " + first.getDescription().getHostname() + " is " + Nodes.says(first) + " since "

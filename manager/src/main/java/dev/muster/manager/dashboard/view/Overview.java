@@ -21,11 +21,11 @@ import java.util.Set;
  * @param isEmpty whether there are no services yet
  */
 public record Overview(
-        Say say,
+        Summary say,
         List<Problem> problems,
         List<Update> updates,
-        Optional<Roll> roll,
-        Optional<Towers> towers,
+        Optional<TaskGrid> roll,
+        Optional<NodeColumns> towers,
         List<String> groups,
         String tasks,
         String managers,
@@ -44,11 +44,12 @@ public record Overview(
     /** A rolling update. */
     public record Update(String service, String version, UpdateView view) {}
 
-    public static Overview of(Moment moment, Query query) {
+    public static Overview of(PageModel moment, Query query) {
         ClusterState state = moment.state();
         List<Problem> problems = problems(moment);
         var grouping = new Grouping(query.text("group"));
-        boolean small = state.nodes().size() <= Roll.MAX_NODES && grouping.by().isEmpty();
+        boolean small =
+                state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
         long running =
                 moment.services().stream().mapToLong(ServiceHealth::running).sum();
         long desired =
@@ -61,15 +62,15 @@ public record Overview(
             unknown.add("group=" + grouping.by());
         }
         String lit = query.text("service");
-        Say say = Situation.of(moment).say();
+        Summary say = ClusterHealth.of(moment).say();
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD);
         return new Overview(
-                bad ? new Say(Mark.BAD, say.sentence(), say.more(), say.title()) : say,
+                bad ? new Summary(Mark.BAD, say.sentence(), say.more(), say.title()) : say,
                 problems.stream().limit(MAX_PROBLEMS).toList(),
                 updates(moment),
-                small ? Optional.of(Roll.of(moment, lit, !query.text("all").isEmpty())) : Optional.empty(),
-                small ? Optional.empty() : Optional.of(Towers.of(moment, grouping, lit)),
+                small ? Optional.of(TaskGrid.of(moment, lit, !query.text("all").isEmpty())) : Optional.empty(),
+                small ? Optional.empty() : Optional.of(NodeColumns.of(moment, grouping, lit)),
                 small ? List.of() : Grouping.useful(state.nodes().values()),
                 running + " of " + desired + " run, " + ready + " of "
                         + Words.count(state.nodes().size(), "node ready", "nodes ready"),
@@ -80,7 +81,7 @@ public record Overview(
                 moment.services().isEmpty());
     }
 
-    private static List<Problem> problems(Moment moment) {
+    private static List<Problem> problems(PageModel moment) {
         List<Problem> problems = new ArrayList<>(nodes(moment));
         moment.services().stream()
                 .filter(service -> service.mark().isTrouble())
@@ -90,12 +91,12 @@ public record Overview(
         return problems;
     }
 
-    private static Problem service(Moment moment, ServiceHealth health) {
+    private static Problem service(PageModel moment, ServiceHealth health) {
         Service service = moment.state().service(health.id()).orElseThrow();
         boolean fails = service.hasPreviousSpec()
                 && moment.state().tasksByService(health.id()).stream()
-                        .anyMatch(task ->
-                                Endings.isFailure(moment.state(), task) && task.getRevision() == service.getRevision());
+                        .anyMatch(task -> ExitTexts.isFailure(moment.state(), task)
+                                && task.getRevision() == service.getRevision());
         return new Problem(
                 new Age(health.since(), moment.now()),
                 health.mark(),
@@ -107,7 +108,7 @@ public record Overview(
                 fails ? ServiceView.previous(service) : "");
     }
 
-    private static List<Problem> nodes(Moment moment) {
+    private static List<Problem> nodes(PageModel moment) {
         ClusterState state = moment.state();
         Instant now = moment.now();
         List<Problem> problems = new ArrayList<>();
@@ -155,7 +156,7 @@ public record Overview(
                                 : node.getStatus().getMessage()));
     }
 
-    private static Problem together(Moment moment, List<Node> down) {
+    private static Problem together(PageModel moment, List<Node> down) {
         Instant first = down.stream()
                 .map(node -> Timestamps.instant(node.getStatus().getSince()))
                 .min(Comparator.naturalOrder())
@@ -175,7 +176,7 @@ public record Overview(
                                 .orElse(""));
     }
 
-    private static List<Update> updates(Moment moment) {
+    private static List<Update> updates(PageModel moment) {
         return moment.services().stream()
                 .filter(ServiceHealth::updating)
                 .limit(MAX_UPDATES)

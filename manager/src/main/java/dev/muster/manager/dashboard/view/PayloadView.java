@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param difference the difference from the previous version; empty if there is none
  */
 public record PayloadView(
-        Say say,
+        Summary say,
         String word,
         String name,
         Map<String, String> fields,
@@ -40,18 +40,18 @@ public record PayloadView(
     public record Version(long number, Age created, UsedBy users) {}
 
     /** Empty if there is none of that name. */
-    public static Optional<PayloadView> of(Moment moment, Kind kind, String name) {
+    public static Optional<PayloadView> of(PageModel moment, Kind kind, String name) {
         return Payload.named(moment.state(), kind, name).map(payload -> of(moment, payload));
     }
 
-    private static PayloadView of(Moment moment, Payload payload) {
+    private static PayloadView of(PageModel moment, Payload payload) {
         ClusterState state = moment.state();
         String word = ObjectKey.word(payload.kind());
         List<Payload> earlier = payload.earlier(state);
         UsedBy users = payload.users(state);
         String text = text(payload.data());
         return new PayloadView(
-                new Say(
+                new Summary(
                         users.isNone() ? Mark.OFF : Mark.OK,
                         users.isNone()
                                 ? "No service uses " + payload.name() + "."

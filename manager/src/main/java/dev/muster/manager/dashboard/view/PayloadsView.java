@@ -12,11 +12,11 @@ import java.util.List;
  *
  * @param word secret or config
  */
-public record PayloadsView(Say say, String word, Page<Row> payloads) {
+public record PayloadsView(Summary say, String word, Page<Row> payloads) {
 
     public record Row(String name, Age changed, long version, UsedBy users) {}
 
-    public static PayloadsView of(Moment moment, Kind kind, String filter, int page) {
+    public static PayloadsView of(PageModel moment, Kind kind, String filter, int page) {
         String word = ObjectKey.word(kind);
         List<Row> rows = Payload.all(moment.state(), kind)
                 .map(payload -> new Row(
@@ -28,9 +28,9 @@ public record PayloadsView(Say say, String word, Page<Row> payloads) {
                 .toList();
         long unused = rows.stream().filter(row -> row.users().isNone()).count();
         String all = Words.count(rows.size(), word, word + "s");
-        Say say = rows.isEmpty()
-                ? new Say(Mark.NOT, "There are no " + word + "s yet.", "", word + "s")
-                : new Say(
+        Summary say = rows.isEmpty()
+                ? new Summary(Mark.NOT, "There are no " + word + "s yet.", "", word + "s")
+                : new Summary(
                         Mark.OK,
                         unused == 0 ? all + ", all in use." : all + ", " + unused + " not used.",
                         "",

@@ -20,14 +20,14 @@ public record RevisionView(
     private static final int MAX = 10;
 
     /** Newest first. Values that may be passwords are left out. */
-    static List<RevisionView> of(Moment moment, Service service) {
+    static List<RevisionView> of(PageModel moment, Service service) {
         return ServiceHistory.of(moment.state(), service, false).stream()
                 .limit(MAX)
                 .map(version -> of(moment, service, version))
                 .toList();
     }
 
-    private static RevisionView of(Moment moment, Service service, ServiceVersion version) {
+    private static RevisionView of(PageModel moment, Service service, ServiceVersion version) {
         Map<String, String> back = new TreeMap<>(ServiceView.fields(service));
         back.put("revision", Long.toString(version.getRevision()));
         return new RevisionView(

@@ -177,7 +177,7 @@ public record ServiceHealth(
         return of(slots, Kind.RUNNING)
                 .filter(slot -> SlotTasks.isDirty(state, service, slot.task()))
                 .flatMap(slot -> SlotTasks.around(state, service, slot.task()).tasks().stream())
-                .filter(next -> next.getRevision() == service.getRevision() && Endings.isFailure(state, next))
+                .filter(next -> next.getRevision() == service.getRevision() && ExitTexts.isFailure(state, next))
                 .findFirst()
                 .map(next -> new Trouble(
                         Timestamps.instant(service.getUpdateStatus().getStartedAt()),

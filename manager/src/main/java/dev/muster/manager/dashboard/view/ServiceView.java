@@ -23,16 +23,16 @@ import java.util.function.Function;
  * @param more slots that have no row
  */
 public record ServiceView(
-        Say say,
+        Summary say,
         ServiceHealth health,
         String stack,
         Map<String, String> fields,
         String previous,
         Optional<Diagnosis> why,
         Optional<UpdateView> update,
-        List<Place> places,
+        List<SlotView> places,
         int more,
-        UseView use,
+        UsageCharts use,
         List<RevisionView> revisions,
         Timeline timeline,
         Definition definition) {
@@ -47,7 +47,7 @@ public record ServiceView(
      * @param history the recent resource usage of tasks
      */
     public static Optional<ServiceView> of(
-            Moment moment, String nameOrId, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
+            PageModel moment, String nameOrId, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
         ClusterState state = moment.state();
         return state.serviceNamed(nameOrId)
                 .or(() -> state.service(nameOrId))
@@ -55,11 +55,11 @@ public record ServiceView(
     }
 
     private static ServiceView of(
-            Moment moment, Service service, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
+            PageModel moment, Service service, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
         ClusterState state = moment.state();
         ServiceHealth health = ServiceHealth.of(state, service, moment.now());
-        List<Place> places = state.slots(service.getId()).values().stream()
-                .map(slot -> Place.of(moment, slot.values()))
+        List<SlotView> places = state.slots(service.getId()).values().stream()
+                .map(slot -> SlotView.of(moment, slot.values()))
                 .sorted(Comparator.comparing(place -> !place.isTrouble()))
                 .toList();
         Optional<UpdateView> update = UpdateView.of(moment, service);
@@ -71,7 +71,7 @@ public record ServiceView(
                 .limit(MAX_PLACES)
                 .toList();
         return new ServiceView(
-                ServiceSays.of(health, update.map(UpdateView::risk).orElse("")),
+                ServiceSummaries.of(health, update.map(UpdateView::risk).orElse("")),
                 health,
                 service.getSpec().getAnnotations().getLabelsOrDefault(Stacks.LABEL, ""),
                 fields(service),
@@ -80,7 +80,7 @@ public record ServiceView(
                 update,
                 places.stream().limit(MAX_PLACES).toList(),
                 Math.max(0, places.size() - MAX_PLACES),
-                UseView.of(moment, seen, seen.isEmpty() ? Map.of() : history.apply(seen)),
+                UsageCharts.of(moment, seen, seen.isEmpty() ? Map.of() : history.apply(seen)),
                 RevisionView.of(moment, service),
                 Timeline.of(moment, service),
                 Definition.of(state, service));

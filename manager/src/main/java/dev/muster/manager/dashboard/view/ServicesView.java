@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param stacks the existing stacks, for the filter
  * @param unknown query parameters that this page does not know
  */
-public record ServicesView(Say say, Page<Row> services, Query query, Set<String> stacks, List<String> unknown) {
+public record ServicesView(Summary say, Page<Row> services, Query query, Set<String> stacks, List<String> unknown) {
     private static final Set<String> KNOWN = Set.of("q", "state", "stack", "node", "label", "sort", "page");
 
     /** The values of the state filter, with their display texts. */
@@ -48,7 +48,7 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
             Map<String, String> fields,
             long replicas) {}
 
-    public static ServicesView of(Moment moment, Query query) {
+    public static ServicesView of(PageModel moment, Query query) {
         ClusterState state = moment.state();
         Predicate<ServiceHealth> wanted = filter(moment, query);
         List<ServiceHealth> found = moment.services().stream()
@@ -80,7 +80,7 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
                 .collect(Collectors.joining(", "));
     }
 
-    private static Predicate<ServiceHealth> filter(Moment moment, Query query) {
+    private static Predicate<ServiceHealth> filter(PageModel moment, Query query) {
         ClusterState state = moment.state();
         String text = LetterCase.lower(query.text("q"));
         String stack = query.text("stack");
@@ -133,7 +133,7 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
                 .collect(Collectors.toSet());
     }
 
-    private static Comparator<ServiceHealth> order(Moment moment, Query query) {
+    private static Comparator<ServiceHealth> order(PageModel moment, Query query) {
         return switch (query.text("sort")) {
             case "name" -> Comparator.comparing(ServiceHealth::name);
             case "-failures" ->
@@ -142,7 +142,7 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
         };
     }
 
-    static Row row(Moment moment, ServiceHealth health, Service service) {
+    static Row row(PageModel moment, ServiceHealth health, Service service) {
         String status = health.status()
                 + (Mode.of(service).job() ? " (job)" : service.getSpec().hasGlobal() ? " (global)" : "");
         String image = service.getSpec().getTask().getContainer().getImage();
@@ -171,21 +171,21 @@ public record ServicesView(Say say, Page<Row> services, Query query, Set<String>
                 .collect(Collectors.joining(", "));
     }
 
-    static Say say(List<ServiceHealth> all) {
+    static Summary say(List<ServiceHealth> all) {
         if (all.isEmpty()) {
-            return new Say(
+            return new Summary(
                     Mark.NOT, "There are no services yet.", "muster service create IMAGE makes one.", "services");
         }
         List<ServiceHealth> troubled =
                 all.stream().filter(one -> one.mark().isTrouble()).toList();
         if (troubled.isEmpty()) {
-            return ServiceSays.unsettled(all)
-                    .orElseGet(() -> new Say(Mark.OK, "All services are healthy.", "", "services"));
+            return ServiceSummaries.unsettled(all)
+                    .orElseGet(() -> new Summary(Mark.OK, "All services are healthy.", "", "services"));
         }
         boolean lost = troubled.stream().anyMatch(one -> one.mark() == Mark.BAD);
         String names =
                 Words.list(troubled.stream().limit(3).map(ServiceHealth::name).toList());
-        return new Say(
+        return new Summary(
                 lost ? Mark.BAD : Mark.WARN,
                 troubled.size() == 1
                         ? names + " needs attention."

@@ -7,7 +7,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,13 +68,15 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
 
     private static Optional<SlotHealth> vacant(ClusterState state, Service service, Task last) {
         if (Mode.of(service).perNode()
-                && state.node(last.getNodeId()).filter(NodeStanding::takesTasks).isEmpty()) {
+                && state.node(last.getNodeId())
+                        .filter(NodeEligibility::takesTasks)
+                        .isEmpty()) {
             return Optional.empty();
         }
         if (last.getStatus().getState() == TaskState.TASK_COMPLETE) {
             return Optional.of(new SlotHealth(Kind.ENDED, last, Optional.of(last)));
         }
-        return Endings.isFailure(state, last)
+        return ExitTexts.isFailure(state, last)
                 ? Optional.of(new SlotHealth(Kind.FAILING, last, Optional.of(last)))
                 : Optional.empty();
     }
@@ -83,7 +85,7 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         var status = current.getStatus();
         // A task that only replaces one of a lost node inherits its count.
         boolean failed = last.filter(
-                        task -> task.getRevision() == current.getRevision() && Endings.isFailure(state, task))
+                        task -> task.getRevision() == current.getRevision() && ExitTexts.isFailure(state, task))
                 .isPresent();
         boolean loops = current.getRestarts().getInARow() >= LOOP && (failed || last.isEmpty());
         if (status.getState() == TaskState.TASK_RUNNING) {

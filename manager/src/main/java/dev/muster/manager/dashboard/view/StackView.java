@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param changed services that were changed by hand since then; the next deploy reverts them
  */
 public record StackView(
-        Say say,
+        Summary say,
         String name,
         List<ServicesView.Row> services,
         List<Thing> others,
@@ -42,7 +42,7 @@ public record StackView(
      *
      * @param reads whether the reader may see values of environment variables
      */
-    public static Optional<StackView> of(Moment moment, String name, boolean reads) {
+    public static Optional<StackView> of(PageModel moment, String name, boolean reads) {
         ClusterState state = moment.state();
         List<ServicesView.Row> services = moment.services().stream()
                 .filter(health -> isIn(
@@ -133,13 +133,13 @@ public record StackView(
         return parts.isEmpty() ? "Nothing of it is left but its file." : Words.list(parts) + " go. Volumes stay.";
     }
 
-    static Say say(String name, List<ServiceHealth> services) {
+    static Summary say(String name, List<ServiceHealth> services) {
         Mark mark = StacksView.mark(services);
         String says = StacksView.says(services);
         if (mark.isTrouble()) {
             long troubled =
                     services.stream().filter(one -> one.mark().isTrouble()).count();
-            return new Say(
+            return new Summary(
                     mark,
                     troubled == 1
                             ? says + "."
@@ -147,15 +147,15 @@ public record StackView(
                     troubled == 1 ? services.getFirst().reason() : says + ".",
                     name);
         }
-        Optional<Say> unsettled = ServiceSays.unsettled(services);
+        Optional<Summary> unsettled = ServiceSummaries.unsettled(services);
         if (unsettled.isPresent()) {
             return unsettled.get();
         }
         return switch (mark) {
-            case OFF, NOT -> new Say(Mark.OFF, "Nothing of " + name + " runs.", "", name);
+            case OFF, NOT -> new Summary(Mark.OFF, "Nothing of " + name + " runs.", "", name);
 
             default ->
-                new Say(
+                new Summary(
                         Mark.OK,
                         name + " is healthy.",
                         Words.count(services.size(), "service", "services") + ", "

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The list of stacks. Pure. */
-public record StacksView(Say say, Page<Row> stacks) {
+public record StacksView(Summary say, Page<Row> stacks) {
 
     /**
      * A stack with its services; those with problems are named.
@@ -28,7 +28,7 @@ public record StacksView(Say say, Page<Row> stacks) {
             Optional<Age> deployed,
             String by) {}
 
-    public static StacksView of(Moment moment, Query query) {
+    public static StacksView of(PageModel moment, Query query) {
         ClusterState state = moment.state();
         Map<String, List<ServiceHealth>> stacks = new TreeMap<>();
         state.stacks().keySet().forEach(name -> stacks.put(name, new ArrayList<>()));
@@ -48,7 +48,7 @@ public record StacksView(Say say, Page<Row> stacks) {
                 say(rows), Page.of(rows, row -> row.name() + " " + row.says(), query.text("q"), query.page()));
     }
 
-    private static Row row(Moment moment, String name, List<ServiceHealth> services) {
+    private static Row row(PageModel moment, String name, List<ServiceHealth> services) {
         Optional<Stack> record = Optional.ofNullable(moment.state().stacks().get(name));
         return new Row(
                 name,
@@ -73,7 +73,7 @@ public record StacksView(Say say, Page<Row> stacks) {
         List<ServiceHealth> troubled =
                 services.stream().filter(one -> one.mark().isTrouble()).toList();
         return troubled.isEmpty()
-                ? ServiceSays.unsettled(services)
+                ? ServiceSummaries.unsettled(services)
                         .map(say -> say.sentence().replaceFirst("\\.$", ""))
                         .orElse(mark(services) == Mark.OK ? "healthy" : "stopped")
                 : Words.list(troubled.stream()
@@ -82,9 +82,9 @@ public record StacksView(Say say, Page<Row> stacks) {
                         .toList());
     }
 
-    static Say say(List<Row> rows) {
+    static Summary say(List<Row> rows) {
         if (rows.isEmpty()) {
-            return new Say(
+            return new Summary(
                     Mark.NOT,
                     "There are no stacks yet.",
                     "muster stack deploy -c FILE NAME makes the first one.",
@@ -95,15 +95,15 @@ public record StacksView(Say say, Page<Row> stacks) {
                 .filter(row -> row.mark() == Mark.RUN || row.running() < row.desired())
                 .toList();
         if (troubled == 0 && !unsettled.isEmpty()) {
-            return new Say(
+            return new Summary(
                     unsettled.getFirst().mark(),
                     unsettled.getFirst().says() + ".",
                     unsettled.size() > 1 ? unsettled.size() + " stacks do not run all of their tasks as desired." : "",
                     "stacks");
         }
         return troubled == 0
-                ? new Say(Mark.OK, "All stacks are healthy.", "", "stacks")
-                : new Say(
+                ? new Summary(Mark.OK, "All stacks are healthy.", "", "stacks")
+                : new Summary(
                         rows.stream().anyMatch(row -> row.mark() == Mark.BAD) ? Mark.BAD : Mark.WARN,
                         troubled + " of "
                                 + Words.count(rows.size(), "stack needs attention.", "stacks need attention."),

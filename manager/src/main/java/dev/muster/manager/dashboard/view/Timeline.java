@@ -51,7 +51,7 @@ public record Timeline(List<Event> events) {
         }
     }
 
-    static Timeline of(Moment moment, Service service) {
+    static Timeline of(PageModel moment, Service service) {
         ClusterState state = moment.state();
         List<Happened> all = new ArrayList<>();
         state.slots(service.getId()).values().forEach(slot -> {
@@ -86,13 +86,20 @@ public record Timeline(List<Event> events) {
     private static Happened happened(ClusterState state, Task task, long failures) {
         Instant at = Timestamps.instant(task.getStatus().getTimestamp());
         String who = task.getSlot() == 0 ? "the task" : "slot " + task.getSlot();
-        String node = Place.hostname(state, task.getNodeId());
+        String node = SlotView.hostname(state, task.getNodeId());
         String where = node.isEmpty() ? "" : "on " + node;
         String version =
                 Images.version(state.revision(task).getTask().getContainer().getImage());
-        if (task.getStatus().getState() != TaskState.TASK_COMPLETE && Endings.isFailure(state, task)) {
+        if (task.getStatus().getState() != TaskState.TASK_COMPLETE && ExitTexts.isFailure(state, task)) {
             return new Happened(
-                    at, Mark.BAD, who, "failed: " + Endings.how(state, task), "", where, false, Math.max(1, failures));
+                    at,
+                    Mark.BAD,
+                    who,
+                    "failed: " + ExitTexts.how(state, task),
+                    "",
+                    where,
+                    false,
+                    Math.max(1, failures));
         }
         if (TaskStates.active(task)) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING;

@@ -56,7 +56,7 @@ public record UpdateView(
     }
 
     /** Empty if none is under way. */
-    static Optional<UpdateView> of(Moment moment, Service service) {
+    static Optional<UpdateView> of(PageModel moment, Service service) {
         UpdateStatus status = service.getUpdateStatus();
         boolean back = isRollback(service);
         boolean paused = status.getState() == UpdateStatus.State.PAUSED
@@ -110,14 +110,14 @@ public record UpdateView(
                 .max(Comparator.comparing((Task task) -> TaskStates.active(task))
                         .thenComparing(task -> Timestamps.instant(task.getMeta().getCreatedAt())))
                 .orElseThrow();
-        String name = newest.getSlot() == 0 ? Place.hostname(state, newest.getNodeId()) : "slot " + newest.getSlot();
+        String name = newest.getSlot() == 0 ? SlotView.hostname(state, newest.getNodeId()) : "slot " + newest.getSlot();
         if (Dirtiness.dirty(service, newest, state.revision(newest), state.node(newest.getNodeId()))) {
             String image = state.revision(newest).getTask().getContainer().getImage();
             boolean sameImage =
                     image.equals(service.getSpec().getTask().getContainer().getImage());
             return new Slot(name, Mark.NOT, sameImage ? "as before" : "still " + Images.version(image));
         }
-        Roll.Dot dot = Place.dot(state, newest, tasks);
+        TaskGrid.Dot dot = SlotView.dot(state, newest, tasks);
         return new Slot(
                 name,
                 dot.mark(),

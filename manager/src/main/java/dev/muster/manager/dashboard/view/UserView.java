@@ -11,18 +11,18 @@ import java.util.Optional;
  * @param fields the fields that each form sends: which user, and which state was shown
  * @param done the user's actions, newest first
  */
-public record UserView(Say say, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done) {
+public record UserView(Summary say, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done) {
     private static final int MAX_DONE = 20;
 
     /** Empty if there is no such user. */
-    public static Optional<UserView> of(Moment moment, String name) {
+    public static Optional<UserView> of(PageModel moment, String name) {
         return moment.state().userNamed(name).map(user -> of(moment, user));
     }
 
-    private static UserView of(Moment moment, User user) {
+    private static UserView of(PageModel moment, User user) {
         var row = UsersView.row(moment, user);
         return new UserView(
-                new Say(
+                new Summary(
                         Mark.OK,
                         user.getName() + " is " + user.getRole() + ".",
                         row.lastLogin()

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** The list of users and their roles. Pure. */
-public record UsersView(Say say, Page<Row> users) {
+public record UsersView(Summary say, Page<Row> users) {
 
     public record Row(String name, String role, Optional<Age> lastLogin, Age created) {}
 
-    public static UsersView of(Moment moment, String filter, int page) {
+    public static UsersView of(PageModel moment, String filter, int page) {
         List<Row> rows = moment.state().users().values().stream()
                 .map(user -> row(moment, user))
                 .sorted(Comparator.comparing(Row::name))
                 .toList();
         long admins = rows.stream().filter(row -> row.role().equals("admin")).count();
-        Say say = rows.isEmpty()
-                ? new Say(
+        Summary say = rows.isEmpty()
+                ? new Summary(
                         Mark.NOT,
                         "Nobody has an account yet.",
                         "Until somebody has, muster dashboard on a manager is the only way in.",
                         "users")
-                : new Say(
+                : new Summary(
                         Mark.OK,
                         Words.count(rows.size(), "person has", "people have") + " an account, " + admins
                                 + (admins == 1 ? " is admin." : " are admins."),
@@ -32,7 +32,7 @@ public record UsersView(Say say, Page<Row> users) {
         return new UsersView(say, Page.of(rows, row -> row.name() + " " + row.role(), filter, page));
     }
 
-    static Row row(Moment moment, User user) {
+    static Row row(PageModel moment, User user) {
         return new Row(
                 user.getName(),
                 user.getRole(),

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param places nodes on which it has content or is mounted
  * @param more the number of such nodes that are not shown
  */
-public record VolumeView(Say say, String name, String driver, UsedBy users, List<Place> places, int more) {
+public record VolumeView(Summary say, String name, String driver, UsedBy users, List<Place> places, int more) {
     private static final int MAX_PLACES = 100;
 
     /**
@@ -45,7 +45,7 @@ public record VolumeView(Say say, String name, String driver, UsedBy users, List
                 ? Mark.WARN
                 : places.isEmpty() ? Mark.NOT : Mark.OK;
         return new VolumeView(
-                new Say(
+                new Summary(
                         mark,
                         where,
                         row.users().isNone()

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The list of volumes: named volumes that have content or that a service uses. Pure. */
-public record VolumesView(Say say, Page<Row> volumes) {
+public record VolumesView(Summary say, Page<Row> volumes) {
     private static final int MAX_NODES = 4;
 
     /**
@@ -143,9 +143,10 @@ public record VolumesView(Say say, Page<Row> volumes) {
                 .orElse("local");
     }
 
-    private static Say say(List<Row> rows) {
+    private static Summary say(List<Row> rows) {
         if (rows.isEmpty()) {
-            return new Say(Mark.NOT, "There are no volumes yet.", "A service makes those that it names.", "volumes");
+            return new Summary(
+                    Mark.NOT, "There are no volumes yet.", "A service makes those that it names.", "volumes");
         }
         long left = rows.stream().filter(row -> row.users().isNone()).count();
         long away = rows.stream()
@@ -154,7 +155,7 @@ public record VolumesView(Say say, Page<Row> volumes) {
                         row.nodes().stream().allMatch(place -> place.mark().isTrouble()))
                 .count();
         String all = Words.count(rows.size(), "volume", "volumes");
-        return new Say(
+        return new Summary(
                 away > 0 ? Mark.WARN : Mark.OK,
                 away > 0
                         ? Words.count(away, "volume is", "volumes are") + " on nodes that are down."

@@ -16,7 +16,7 @@ import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -66,7 +66,7 @@ final class MovePass {
     private final Instant now;
     private final Replacements replacements;
     private final String origin;
-    private final Misfits misfits;
+    private final MisplacedTasks misfits;
     private final Map<String, Integer> underWay = new HashMap<>();
     private final Map<String, Boolean> findsNoNode = new HashMap<>();
     private final List<ChangeSet> changeSets = new ArrayList<>();
@@ -78,7 +78,7 @@ final class MovePass {
         this.now = now;
         this.replacements = new Replacements(state, random, now);
         this.origin = origin;
-        this.misfits = new Misfits(state);
+        this.misfits = new MisplacedTasks(state);
     }
 
     Decision decision() {
@@ -87,7 +87,7 @@ final class MovePass {
 
     /** Decides on the tasks of one node. Returns whether this pass has room for another node's tasks. */
     boolean look(String nodeId) {
-        if (NodeStanding.unreachable(state.node(nodeId))) {
+        if (NodeEligibility.unreachable(state.node(nodeId))) {
             return true;
         }
         var leaving = misfits.on(nodeId);
@@ -237,7 +237,7 @@ final class MovePass {
             return;
         }
         var staying = task.toBuilder().clearSuccessor().clearStopsFirstSince();
-        if (Misfits.isReason(task.getStatus().getErr())) {
+        if (MisplacedTasks.isReason(task.getStatus().getErr())) {
             staying.getStatusBuilder().clearErr();
         }
         var changes = change().update(staying.build());

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Moves tasks away from nodes on which they cannot stay: see {@link Misfits}, and {@link MovePass} for how. The restart
+ * Moves tasks away from nodes on which they cannot stay: see {@link MisplacedTasks}, and {@link MovePass} for how. The restart
  * loop handles the tasks of nodes that are down or gone. Looks at touched nodes and at the nodes of tasks whose
  * replacement runs or has no node.
  */

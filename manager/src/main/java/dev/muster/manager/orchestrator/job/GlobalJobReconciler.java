@@ -6,12 +6,12 @@ import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.orchestrator.slot.Allowance;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -40,7 +40,7 @@ public final class GlobalJobReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var allowance = new Allowance(state, now);
+        var allowance = new PassLimit(state, now);
         var whole = new HashSet<String>();
         for (var service : Mode.touched(state, touched, Mode.GLOBAL_JOB)) {
             whole.add(service.getId());
@@ -63,7 +63,7 @@ public final class GlobalJobReconciler implements ControlLoop {
             ClusterState state,
             Service service,
             SortedSet<String> nodeIds,
-            Allowance allowance,
+            PassLimit allowance,
             Instant now,
             RandomGenerator random,
             List<ChangeSet> changeSets) {
@@ -78,9 +78,9 @@ public final class GlobalJobReconciler implements ControlLoop {
             var node = state.node(nodeId);
             if (node.isEmpty()) {
                 stop(tasks, TaskState.TASK_REMOVE, changes);
-            } else if (NodeStanding.evicts(node) || !constraints.matches(node.get())) {
+            } else if (NodeEligibility.evicts(node) || !constraints.matches(node.get())) {
                 stop(tasks, TaskState.TASK_SHUTDOWN, changes);
-            } else if (NodeStanding.takesTasks(node.get())
+            } else if (NodeEligibility.takesTasks(node.get())
                     && JobSlot.of(service, tasks) == JobSlot.OPEN
                     && allowance.births(service, 1) > 0) {
                 var earlier = SlotTasks.of(slot, all);

@@ -6,9 +6,9 @@ import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.orchestrator.slot.Allowance;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -40,7 +40,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var allowance = new Allowance(state, now);
+        var allowance = new PassLimit(state, now);
         for (var service : Mode.touched(state, touched, Mode.REPLICATED_JOB)) {
             var slots = SlotTasks.all(state, service);
             create(service, slots, allowance, now, random, changeSets);
@@ -51,7 +51,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
 
     /** Removes the tasks of other iterations. */
     private void removeOthers(
-            Service service, List<SlotTasks> slots, Allowance allowance, Instant now, List<ChangeSet> changeSets) {
+            Service service, List<SlotTasks> slots, PassLimit allowance, Instant now, List<ChangeSet> changeSets) {
         var others = slots.stream()
                 .flatMap(slot -> slot.tasks().stream())
                 .filter(task -> !JobSlot.isOfIteration(service, task))
@@ -71,7 +71,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
     private void create(
             Service service,
             List<SlotTasks> slots,
-            Allowance allowance,
+            PassLimit allowance,
             Instant now,
             RandomGenerator random,
             List<ChangeSet> changeSets) {

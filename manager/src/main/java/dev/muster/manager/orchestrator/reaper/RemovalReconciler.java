@@ -9,8 +9,8 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.orchestrator.slot.Allowance;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.state.AttachedContainers;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -41,7 +41,7 @@ public final class RemovalReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var allowance = new Allowance(state, now);
+        var allowance = new PassLimit(state, now);
         deleteTasks(state, now, changeSets);
         for (var service : touched(state, touched)) {
             if (service.getPendingDelete()) {
@@ -93,7 +93,7 @@ public final class RemovalReconciler implements ControlLoop {
     }
 
     private void remove(
-            ClusterState state, Service service, Allowance allowance, Instant now, List<ChangeSet> changeSets) {
+            ClusterState state, Service service, PassLimit allowance, Instant now, List<ChangeSet> changeSets) {
         var tasks = state.tasksByService(service.getId());
         var changes = new ChangeSetBuilder(now, name());
         if (tasks.isEmpty()) {

@@ -5,9 +5,9 @@ import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.orchestrator.slot.Allowance;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
+import dev.muster.manager.orchestrator.slot.PassLimit;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -38,7 +38,7 @@ public final class ReplicatedReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var allowance = new Allowance(state, now);
+        var allowance = new PassLimit(state, now);
         for (var service : Mode.touched(state, touched, Mode.REPLICATED)) {
             reconcile(state, service, allowance, now, random, changeSets);
         }
@@ -48,7 +48,7 @@ public final class ReplicatedReconciler implements ControlLoop {
     private void reconcile(
             ClusterState state,
             Service service,
-            Allowance allowance,
+            PassLimit allowance,
             Instant now,
             RandomGenerator random,
             List<ChangeSet> changeSets) {
@@ -104,7 +104,7 @@ public final class ReplicatedReconciler implements ControlLoop {
     }
 
     private void remove(
-            Service service, List<SlotTasks> slots, Allowance allowance, Instant now, List<ChangeSet> changeSets) {
+            Service service, List<SlotTasks> slots, PassLimit allowance, Instant now, List<ChangeSet> changeSets) {
         var changes = new ChangeSetBuilder(now, name()).require(service);
         var leaving = slots.stream()
                 .filter(slot -> slot.tasks().stream().anyMatch(task -> task.getDesiredState() != TaskState.TASK_REMOVE))

@@ -16,7 +16,7 @@ import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -106,7 +106,7 @@ public final class RestartReconciler implements ControlLoop {
         }
         var nodes = touched.everything() ? state.nodes().keySet() : touched.nodes();
         for (var nodeId : nodes) {
-            if (NodeStanding.unreachable(state.node(nodeId))) {
+            if (NodeEligibility.unreachable(state.node(nodeId))) {
                 state.tasksByNode(nodeId).forEach((id, task) -> {
                     if (WANTED.contains(task.getDesiredState()) && !TaskStates.ended(task)) {
                         found.put(id, task);
@@ -136,7 +136,7 @@ public final class RestartReconciler implements ControlLoop {
             return true;
         }
         var node = state.node(task.getNodeId());
-        return !NodeStanding.evicts(node)
+        return !NodeEligibility.evicts(node)
                 && Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList())
                         .matches(node.orElseThrow());
     }
@@ -153,7 +153,7 @@ public final class RestartReconciler implements ControlLoop {
         var lost = comingBack(service, task, replacements);
         var earlier = lost.orElse(task);
         boolean displaced = !SlotTasks.endedByItself(earlier)
-                && (lost.isPresent() || NodeStanding.evicts(state.node(task.getNodeId())));
+                && (lost.isPresent() || NodeEligibility.evicts(state.node(task.getNodeId())));
         var changes = new ChangeSetBuilder(now, "restart").update(NewTasks.desire(task, TaskState.TASK_SHUTDOWN));
         var stuck = replacements.stuckBeside(service, task);
         if (isCoveredByAnother(state, service, task, stuck)) {

@@ -14,7 +14,7 @@ import dev.muster.manager.loop.Reason;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
@@ -100,7 +100,7 @@ public final class StartReconciler implements ControlLoop {
     /** Whether the task is prepared, and is not left over from an update that another one has replaced. */
     private static boolean mayTakeOver(ClusterState state, Service service, Task task, Task old) {
         return task.getStatus().getState() == TaskState.TASK_READY
-                && !NodeStanding.evicts(state.node(task.getNodeId()))
+                && !NodeEligibility.evicts(state.node(task.getNodeId()))
                 && (task.getRevision() == old.getRevision() || !SlotTasks.isDirty(state, service, task));
     }
 
@@ -153,6 +153,6 @@ public final class StartReconciler implements ControlLoop {
     private static boolean hasStopped(ClusterState state, Task replaced) {
         return TaskStates.ended(replaced)
                 || TaskStates.before(replaced.getStatus().getState(), TaskState.TASK_ASSIGNED)
-                || NodeStanding.unreachable(state.node(replaced.getNodeId()));
+                || NodeEligibility.unreachable(state.node(replaced.getNodeId()));
     }
 }

@@ -8,8 +8,8 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.dependency.Dependencies;
-import dev.muster.manager.placement.FailureMemory;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.FailureHistory;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ public final class Replacements {
         if (earlier.getRevision() != task.getRevision()) {
             return task;
         }
-        task.addAllFailures(FailureMemory.handedOn(earlier, now));
+        task.addAllFailures(FailureHistory.handedOn(earlier, now));
         return earlier.hasRestarts() ? task.setRestarts(earlier.getRestarts()) : task;
     }
 
@@ -108,7 +108,7 @@ public final class Replacements {
     private boolean madeRoom(Task old, Task task) {
         return old.getSuccessor().equals(task.getId())
                 && !SlotTasks.endedByItself(old)
-                && !NodeStanding.evicts(state.node(old.getNodeId()));
+                && !NodeEligibility.evicts(state.node(old.getNodeId()));
     }
 
     private boolean keepsRevision(Service service, Task task) {

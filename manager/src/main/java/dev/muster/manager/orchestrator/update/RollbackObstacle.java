@@ -2,7 +2,7 @@ package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Network;
 import dev.muster.api.Service;
-import dev.muster.manager.dependency.Circle;
+import dev.muster.manager.dependency.DependencyCycles;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ final class RollbackObstacle {
                 return Optional.of("the previous spec's network " + attached.getTarget() + " does not exist any more");
             }
         }
-        return Circle.through(
+        return DependencyCycles.through(
                         service.getPreviousSpec(),
                         name -> state.serviceNamed(name).map(Service::getSpec))
                 .map(circle -> "services would wait for each other for ever: " + String.join(" -> ", circle));

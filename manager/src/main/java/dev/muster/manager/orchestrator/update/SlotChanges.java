@@ -34,7 +34,7 @@ final class SlotChanges {
     private final boolean startsFirst;
     private final Instant now;
     private final RandomGenerator random;
-    private final Room room;
+    private final Capacity room;
     private final Map<Slot, ChangeSetBuilder> changes = new TreeMap<>();
 
     SlotChanges(ClusterState state, Service service, boolean startsFirst, Instant now, RandomGenerator random) {
@@ -43,7 +43,7 @@ final class SlotChanges {
         this.startsFirst = startsFirst;
         this.now = now;
         this.random = random;
-        this.room = new Room(state, service);
+        this.room = new Capacity(state, service);
     }
 
     List<ChangeSet> changeSets() {

@@ -5,7 +5,7 @@ import dev.muster.api.Service;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.placement.Constraints;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import java.util.List;
@@ -67,7 +67,7 @@ final class UpdatableSlots {
      */
     private static boolean isUsable(ClusterState state, Constraints constraints, String nodeId) {
         var node = state.node(nodeId);
-        return !NodeStanding.evicts(node)
+        return !NodeEligibility.evicts(node)
                 && node.orElseThrow().getSpec().getAvailability() == Availability.AVAILABILITY_ACTIVE
                 && constraints.matches(node.orElseThrow());
     }

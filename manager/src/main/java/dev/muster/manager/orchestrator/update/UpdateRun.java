@@ -73,7 +73,7 @@ final class UpdateRun {
         }
         var slots = found.get();
         var dirty = UpdatableSlots.dirty(state, service, slots);
-        var book = UpdateProgressBook.read(state, service, slots, settings, now);
+        var book = StartedSlots.read(state, service, slots, settings, now);
         return switch (service.getUpdateStatus().getState()) {
             case PAUSED, ROLLBACK_PAUSED -> {
                 // Slots that were already started are still finished.
@@ -81,13 +81,13 @@ final class UpdateRun {
                 yield decided();
             }
             case UPDATING, ROLLBACK_STARTED ->
-                UpdateProgressBook.isAbout(service)
+                StartedSlots.isAbout(service)
                         ? goOn(book, slots, dirty)
-                        : write(service.getUpdateStatus(), UpdateProgressBook.begin(state, service, dirty.size()));
+                        : write(service.getUpdateStatus(), StartedSlots.begin(state, service, dirty.size()));
             case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED -> {
                 int open = open(book, dirty).size();
                 if (open > 0) {
-                    yield write(begun(), UpdateProgressBook.begin(state, service, open));
+                    yield write(begun(), StartedSlots.begin(state, service, open));
                 }
                 // For slots where a new task failed, and its replacement runs after all.
                 dirty.forEach(changes::retireOld);
@@ -104,7 +104,7 @@ final class UpdateRun {
                 .build();
     }
 
-    private Decision goOn(UpdateProgressBook book, Map<Slot, SlotTasks> slots, List<SlotTasks> dirty) {
+    private Decision goOn(StartedSlots book, Map<Slot, SlotTasks> slots, List<SlotTasks> dirty) {
         settle(book, slots, false);
         if (book.failedTooOften()) {
             return giveUp(book);
@@ -124,7 +124,7 @@ final class UpdateRun {
     }
 
     /** Whether no task of the update has run, and the service goes on with old tasks or with further attempts. */
-    private boolean hasOnlyFailed(UpdateProgressBook book, Map<Slot, SlotTasks> slots) {
+    private boolean hasOnlyFailed(StartedSlots book, Map<Slot, SlotTasks> slots) {
         return book.failedSlots() > 0
                 && book.bySlot().values().stream()
                         .noneMatch(progress -> progress.mark().hasRanAt())
@@ -136,7 +136,7 @@ final class UpdateRun {
     }
 
     /** Whether no slot has to be waited for any more. Begins to watch the slots that are not known to work. */
-    private boolean isDone(UpdateProgressBook book, Map<Slot, SlotTasks> slots) {
+    private boolean isDone(StartedSlots book, Map<Slot, SlotTasks> slots) {
         boolean done = true;
         int watched = 0;
         for (var slot : slots.values()) {
@@ -190,7 +190,7 @@ final class UpdateRun {
     }
 
     /** Notes what became of the slots that were begun, and ends the old tasks of those where the new one runs. */
-    private void settle(UpdateProgressBook book, Map<Slot, SlotTasks> slots, boolean paused) {
+    private void settle(StartedSlots book, Map<Slot, SlotTasks> slots, boolean paused) {
         boolean proven = book.bySlot().values().stream().anyMatch(progress -> progress.stage() == Stage.RAN);
         book.bySlot().forEach((slot, progress) -> {
             var task = state.task(progress.taskId());
@@ -213,7 +213,7 @@ final class UpdateRun {
     }
 
     /** Outdated slots that are still to be begun, first those in which nothing runs: nobody misses their tasks. */
-    private List<SlotTasks> open(UpdateProgressBook book, List<SlotTasks> dirty) {
+    private List<SlotTasks> open(StartedSlots book, List<SlotTasks> dirty) {
         return dirty.stream()
                 .filter(slot -> !book.has(slot, now))
                 .sorted(Comparator.comparing(slot -> slot.furthest().isPresent()))
@@ -231,7 +231,7 @@ final class UpdateRun {
      * @param waits whether new tasks would have to wait for another service: only slots in which nothing runs are begun
      *     then
      */
-    private boolean beginSlots(UpdateProgressBook book, List<SlotTasks> dirty, boolean waits) {
+    private boolean beginSlots(StartedSlots book, List<SlotTasks> dirty, boolean waits) {
         var left = open(book, dirty);
         var open = waits ? left.stream().filter(UpdateRun::isIdle).toList() : left;
         long busy = book.busy(now);
@@ -256,7 +256,7 @@ final class UpdateRun {
         return !left.isEmpty();
     }
 
-    private Decision giveUp(UpdateProgressBook book) {
+    private Decision giveUp(StartedSlots book) {
         var failures = book.failures();
         var cause = " due to failure or early termination of task " + failures.getLast();
         if (settings.action() == UpdateConfig.FailureAction.ROLLBACK && rollback) {
@@ -286,7 +286,7 @@ final class UpdateRun {
     }
 
     /** Ends the update once nothing of it needs to be watched any more. */
-    private Decision complete(UpdateProgressBook book) {
+    private Decision complete(StartedSlots book) {
         var until = book.watchedUntil();
         if (until.isPresent() && now.isBefore(until.get())) {
             return decided().orWakeAt(until.get());

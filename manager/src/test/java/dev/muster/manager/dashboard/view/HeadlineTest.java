@@ -27,14 +27,14 @@ class HeadlineTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final Simulation cluster = new Simulation(1);
-    private Moment last = Moment.of(cluster.state(), UsageView.NOTHING, cluster.now());
+    private PageModel last = PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
 
     @BeforeEach
     void nodes() {
         cluster.nodes(3);
     }
 
-    private Moment moment() {
+    private PageModel moment() {
         last = last.next(cluster.state(), UsageView.NOTHING, cluster.now(), Map.of());
         return last;
     }
@@ -224,10 +224,10 @@ class HeadlineTest {
         assertThat(overview().roll().orElseThrow().columns().getLast().gone()).endsWith("1 task has not moved");
     }
 
-    private Spare.Kind spareWith(ServiceSpec.Builder spec) {
+    private FailureTolerance.Kind spareWith(ServiceSpec.Builder spec) {
         cluster.create(spec);
         cluster.run(MINUTE);
-        Spare.Kind kind = Spare.of(cluster.state()).kind();
+        FailureTolerance.Kind kind = FailureTolerance.of(cluster.state()).kind();
         cluster.remove("web");
         cluster.run(MINUTE);
         return kind;
@@ -236,16 +236,16 @@ class HeadlineTest {
     @Test
     void noNodeMayFailIfATaskCouldNotStartElsewhere() {
         assertThat(spareWith(Specs.constrained(Specs.service("web"), "node.id==node2")))
-                .isEqualTo(Spare.Kind.PINNED);
+                .isEqualTo(FailureTolerance.Kind.PINNED);
         assertThat(spareWith(Specs.constrained(Specs.global("web"), "node.id==node2")))
-                .isEqualTo(Spare.Kind.PINNED);
+                .isEqualTo(FailureTolerance.Kind.PINNED);
         var spread = Specs.replicated("web", 3);
         spread.getTaskBuilder().getPlacementBuilder().setMaxReplicas(1);
-        assertThat(spareWith(spread)).isEqualTo(Spare.Kind.PINNED);
+        assertThat(spareWith(spread)).isEqualTo(FailureTolerance.Kind.PINNED);
         spread.getReplicatedBuilder().setReplicas(2);
-        assertThat(spareWith(spread)).isIn(Spare.Kind.NOTHING, Spare.Kind.MAJORITY);
+        assertThat(spareWith(spread)).isIn(FailureTolerance.Kind.NOTHING, FailureTolerance.Kind.MAJORITY);
         var once = Specs.service("web");
         once.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
-        assertThat(spareWith(once)).isEqualTo(Spare.Kind.NO_RESTART);
+        assertThat(spareWith(once)).isEqualTo(FailureTolerance.Kind.NO_RESTART);
     }
 }

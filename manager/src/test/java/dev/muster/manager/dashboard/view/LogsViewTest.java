@@ -28,8 +28,8 @@ class LogsViewTest {
     }
 
     private LogsView view(Map<String, List<String>> address) {
-        var question = LogQuestion.of(name -> address.getOrDefault(name, List.of()));
-        return LogsView.of(Moment.of(cluster.state(), UsageView.NOTHING, cluster.now()), question, true, true);
+        var question = LogSearch.of(name -> address.getOrDefault(name, List.of()));
+        return LogsView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()), question, true, true);
     }
 
     @Test
@@ -54,7 +54,7 @@ class LogsViewTest {
                 .isEqualTo("/lines?follow=1&tail=500&service=shop_cart&task=" + task + "&node=node1&since=1h&q=a+b");
         assertThat(view.chips())
                 .contains(new LogsView.Chip(
-                        new LogQuestion.Field("node", "node1"), "/logs?service=shop_cart&task=web.2&since=1h&q=a+b"));
+                        new LogSearch.Field("node", "node1"), "/logs?service=shop_cart&task=web.2&since=1h&q=a+b"));
         assertThat(view.live()).isTrue();
     }
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class OverviewTest {
     private final Simulation cluster = new Simulation(1);
 
-    private Moment moment() {
-        return Moment.of(cluster.state(), UsageView.NOTHING, cluster.now());
+    private PageModel moment() {
+        return PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
     }
 
     private void label(String node, String key, String value) {
@@ -88,10 +88,12 @@ class OverviewTest {
     void warnsOfAServiceThatOnlyOneNodeCanRun() {
         cluster.nodes(3);
         cluster.create(Specs.replicated("web", 2));
-        assertThat(Spare.of(cluster.state()).kind()).isNotIn(Spare.Kind.PINNED, Spare.Kind.FULL, Spare.Kind.ALONE);
+        assertThat(FailureTolerance.of(cluster.state()).kind())
+                .isNotIn(FailureTolerance.Kind.PINNED, FailureTolerance.Kind.FULL, FailureTolerance.Kind.ALONE);
         label("node2", "disk", "ssd");
         cluster.create(Specs.constrained(Specs.replicated("database", 1), "node.labels.disk==ssd"));
-        assertThat(Spare.of(cluster.state())).isEqualTo(new Spare(Spare.Kind.PINNED, "node2", "database"));
+        assertThat(FailureTolerance.of(cluster.state()))
+                .isEqualTo(new FailureTolerance(FailureTolerance.Kind.PINNED, "node2", "database"));
     }
 
     @Test
@@ -106,14 +108,14 @@ class OverviewTest {
 
         var grouped = Overview.of(moment(), query("group", "node.labels.zone"));
         assertThat(grouped.towers().orElseThrow().zones())
-                .extracting(Towers.Zone::name)
+                .extracting(NodeColumns.Zone::name)
                 .containsExactly("without zone", "zone a", "zone b");
 
-        var towers = Towers.of(moment(), new Grouping(""), "web");
+        var towers = NodeColumns.of(moment(), new Grouping(""), "web");
         assertThat(towers.lit()).isEqualTo("web: 4 tasks");
         assertThat(towers.zones().getFirst().towers().stream()
                         .flatMap(tower -> tower.well().stream())
-                        .filter(Towers.Dot::same))
+                        .filter(NodeColumns.Dot::same))
                 .hasSize(4);
         assertThat(Overview.of(moment(), query("colour", "red")).unknown()).containsExactly("colour");
         assertThat(Overview.of(moment(), query("group", "colour")).unknown()).containsExactly("group=colour");

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class SentencesTest {
     private final Simulation cluster = new Simulation(1);
 
-    private Moment moment() {
-        return Moment.of(cluster.state(), UsageView.NOTHING, cluster.now());
+    private PageModel moment() {
+        return PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
     }
 
     private String says() {
@@ -65,7 +65,7 @@ class SentencesTest {
             return node;
         });
         cluster.run(Duration.ofSeconds(10));
-        var moment = Moment.of(cluster.state(), UsageView.NOTHING, cluster.now());
+        var moment = PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
         assertThat(NodesView.of(moment, "", 1).say().sentence())
                 .startsWith("2 of 3 nodes are ready. node2 is down since ");
         assertThat(cluster.tasks("web").stream()

@@ -18,7 +18,7 @@ class ServiceViewTest {
 
     private ServiceView web() {
         return ServiceView.of(
-                        Moment.of(cluster.state(), UsageView.NOTHING, cluster.now()),
+                        PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()),
                         "web",
                         tasks -> Map.of(
                                 tasks.getFirst().getId(),
@@ -70,10 +70,10 @@ class ServiceViewTest {
         cluster.nodes(1);
         cluster.create(Specs.replicated("web", 1));
         cluster.run(Duration.ofMinutes(20));
-        UseView.Chart memory = web().use().charts().getLast();
+        UsageCharts.Chart memory = web().use().charts().getLast();
         assertThat(memory.top()).isEqualTo("100 MB");
         assertThat(memory.lines())
-                .extracting(UseView.Line::points)
+                .extracting(UsageCharts.Line::points)
                 .as("interrupted where the task was not heard of")
                 .containsExactly("0,40 15,2", "450,2 450,2");
     }
@@ -93,7 +93,7 @@ class ServiceViewTest {
 
     private List<String> found(String name, String value) {
         return ServicesView.of(
-                        Moment.of(cluster.state(), UsageView.NOTHING, cluster.now()),
+                        PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()),
                         new Query(new TreeMap<>(Map.of(name, value))))
                 .services()
                 .rows()

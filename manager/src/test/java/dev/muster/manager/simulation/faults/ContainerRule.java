@@ -6,7 +6,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.orchestrator.slot.Mode;
-import dev.muster.manager.placement.NodeStanding;
+import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class ContainerRule implements History.Observer, Containers.Observer {
     public void committed(ClusterState before, ClusterReducer.Applied step) {
         var after = step.state();
         for (var id : step.touched().ids(Kind.KIND_NODE)) {
-            if (NodeStanding.unreachable(after.node(id))) {
+            if (NodeEligibility.unreachable(after.node(id))) {
                 writtenOff.addAll(after.tasksByNode(id).keySet());
             }
         }
@@ -49,7 +49,7 @@ final class ContainerRule implements History.Observer, Containers.Observer {
     }
 
     private void note(ClusterState state, Task task) {
-        boolean lost = !task.getNodeId().isEmpty() && NodeStanding.unreachable(state.node(task.getNodeId()));
+        boolean lost = !task.getNodeId().isEmpty() && NodeEligibility.unreachable(state.node(task.getNodeId()));
         if (lost || task.getStatus().getState() == TaskState.TASK_ORPHANED) {
             writtenOff.add(task.getId());
         }

@@ -202,8 +202,7 @@ final class RaftMember {
     // Elections
 
     private void postponeElection() {
-        electionNanos =
-                host.nanoTime() + MIN_ELECTION.toNanos() + host.random().nextLong(MIN_ELECTION.toNanos());
+        electionNanos = host.nanoTime() + MIN_ELECTION.toNanos() + host.random().nextLong(MIN_ELECTION.toNanos());
     }
 
     private void watchElection() {

@@ -8,7 +8,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
-import dev.muster.manager.trust.OutsideAuthority;
+import dev.muster.manager.trust.ExternalAuthority;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -148,7 +148,7 @@ final class SimulatedManager {
                 _ -> {
                     throw new IllegalStateException("there are no containers");
                 },
-                OutsideAuthority.NONE,
+                ExternalAuthority.NONE,
                 host::wallClock,
                 host.random().split(),
                 secrets);

@@ -6,7 +6,7 @@ import dev.muster.api.NodeUsage;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
-import dev.muster.manager.usage.UsageBook;
+import dev.muster.manager.usage.UsageStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class UsageCost {
     }
 
     private void measure(LongSupplier cpuTime, Consumer<Figure> figures) {
-        var book = new UsageBook(() -> now);
+        var book = new UsageStore(() -> now);
         var usage = new ClusterUsage(book, LeaderUsage.NOBODY, () -> Simulation.START, () -> now);
         hear(book, heartbeats(tasksOfEach, true));
         long heard = 0;
@@ -92,7 +92,7 @@ final class UsageCost {
         return sent;
     }
 
-    private static void hear(UsageBook book, List<byte[]> heartbeats) {
+    private static void hear(UsageStore book, List<byte[]> heartbeats) {
         try {
             for (int node = 0; node < heartbeats.size(); node++) {
                 book.hear("node" + node, HeartbeatRequest.parseFrom(heartbeats.get(node)), PERIOD);

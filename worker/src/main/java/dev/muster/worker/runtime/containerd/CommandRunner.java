@@ -1,12 +1,12 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.worker.runtime.CpuLimiter;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.RunningCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
-import dev.muster.worker.runtime.Turnstile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class CommandRunner {
     private final Path pipes;
     private final LongSupplier nanos;
     private final Random random;
-    private final Turnstile starts;
+    private final CpuLimiter starts;
 
     CommandRunner(ContainerdClient client, ExitWatch exits, Path pipes, LongSupplier nanos, Random random) {
         this.client = client;
@@ -48,7 +48,7 @@ final class CommandRunner {
         this.pipes = pipes;
         this.nanos = nanos;
         this.random = random;
-        this.starts = new Turnstile(PARALLEL_STARTS, START_COUNTED, nanos);
+        this.starts = new CpuLimiter(PARALLEL_STARTS, START_COUNTED, nanos);
         clearPipes();
     }
 
@@ -70,7 +70,7 @@ final class CommandRunner {
     ExecResult run(String containerId, byte[] process, ExecPlan plan) throws InterruptedException {
         String execId = newId();
         ExecProcess command = new ExecProcess(client, nanos, containerId, execId);
-        try (Turnstile.Visit visit = starts.enter();
+        try (CpuLimiter.Visit visit = starts.enter();
                 NamedPipe pipe = NamedPipe.open(pipes.resolve(execId), plan.outputLimitBytes());
                 ExitWatch.Waiter waiter = exits.register(containerId, execId)) {
             String path = pipe.path().toString();
@@ -113,7 +113,7 @@ final class CommandRunner {
             throws InterruptedException {
         String execId = newId();
         ExecProcess running = new ExecProcess(client, nanos, containerId, execId);
-        try (Turnstile.Visit _ = starts.enter()) {
+        try (CpuLimiter.Visit _ = starts.enter()) {
             var streams = new CommandPipes(
                     pipes.resolve(execId), withInput, command.terminal().isPresent(), running, nanos);
             var waiter = exits.register(containerId, execId);

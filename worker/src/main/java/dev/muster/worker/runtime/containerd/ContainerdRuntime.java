@@ -12,13 +12,13 @@ import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerStats;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
+import dev.muster.worker.runtime.CpuLimiter;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.RunningCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
-import dev.muster.worker.runtime.Turnstile;
 import dev.muster.worker.runtime.oci.ContainerUser;
 import dev.muster.worker.runtime.oci.HostDevice;
 import dev.muster.worker.runtime.oci.HostFeatures;
@@ -71,7 +71,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private final ContainerDisks disks;
     private final InputPipes inputs;
     private final LongSupplier nanos;
-    private final Turnstile starts;
+    private final CpuLimiter starts;
 
     /**
      * @param client closed with this object
@@ -99,7 +99,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         this.disks = new ContainerDisks(client, clock);
         this.inputs = new InputPipes(InputPipes.directory(config));
         this.nanos = nanos;
-        this.starts = new Turnstile(parallelStarts, START_COUNTED, nanos);
+        this.starts = new CpuLimiter(parallelStarts, START_COUNTED, nanos);
     }
 
     /** Enough parallel starts to keep the processors busy while some starts wait for the disk. */
@@ -109,7 +109,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public void create(ContainerPlan plan) {
-        try (Turnstile.Visit _ = turn(plan.id())) {
+        try (CpuLimiter.Visit _ = turn(plan.id())) {
             createOnce(plan);
         } catch (RuntimeFailure e) {
             if (e.kind() != Kind.ALREADY_EXISTS) {
@@ -120,13 +120,13 @@ public final class ContainerdRuntime implements ContainerRuntime {
             if (plan.standalone().isEmpty()) {
                 disks.remove(plan.id());
             }
-            try (Turnstile.Visit _ = turn(plan.id())) {
+            try (CpuLimiter.Visit _ = turn(plan.id())) {
                 createOnce(plan);
             }
         }
     }
 
-    private Turnstile.Visit turn(String containerId) {
+    private CpuLimiter.Visit turn(String containerId) {
         try {
             return starts.enter();
         } catch (InterruptedException e) {
@@ -188,7 +188,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public int start(String containerId) {
-        try (Turnstile.Visit _ = turn(containerId)) {
+        try (CpuLimiter.Visit _ = turn(containerId)) {
             exits.starting(containerId);
             return tasks.start(containerId);
         } catch (RuntimeFailure e) {

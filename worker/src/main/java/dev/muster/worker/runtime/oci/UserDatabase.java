@@ -105,9 +105,7 @@ public record UserDatabase(List<User> users, List<Group> groups) {
 
     private static Optional<Long> number(String text) {
         OptionalLong parsed = isNumber(text) ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
-        return parsed.isPresent() && parsed.getAsLong() <= MAX_ID
-                ? Optional.of(parsed.getAsLong())
-                : Optional.empty();
+        return parsed.isPresent() && parsed.getAsLong() <= MAX_ID ? Optional.of(parsed.getAsLong()) : Optional.empty();
     }
 
     private static boolean isNumber(String text) {

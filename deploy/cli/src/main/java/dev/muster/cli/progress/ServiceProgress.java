@@ -1,0 +1,198 @@
+package dev.muster.cli.progress;
+
+import dev.muster.api.Dependency;
+import dev.muster.api.Names;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateStatus;
+import dev.muster.stack.grammar.GoDuration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The progress of one of several services, with its latest view. */
+final class ServiceProgress {
+
+    /** A task that has run this long was not started by the awaited change. */
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private final String name;
+    private final boolean unchanged;
+    private final Convergence convergence;
+    private View last = new View(List.of(), false, Optional.empty());
+    private String trouble = "";
+    private String notes = "";
+    private List<Dependency> awaited = List.of();
+
+    /** Whether no task runs or is about to. */
+    private boolean idle;
+
+    /**
+     * Starts to track a service.
+     *
+     * @param unchanged whether the service is unchanged: its running tasks then need not prove again that they are
+     *     stable
+     */
+    ServiceProgress(String name, boolean unchanged) {
+        this.name = name;
+        this.unchanged = unchanged;
+        this.convergence = new Convergence(!unchanged);
+    }
+
+    /** Takes note of what another service needs from this one. */
+    void neededBy(Service other) {
+        if (other.getSpec().getDependenciesList().stream()
+                .anyMatch(
+                        dependency -> is(dependency) && dependency.getCondition() == Dependency.Condition.COMPLETED)) {
+            convergence.expectCompletion();
+        }
+    }
+
+    private boolean is(Dependency dependency) {
+        return Names.key(dependency.getService()).equals(Names.key(name));
+    }
+
+    void look(Snapshot now, long nanos, Instant clock) {
+        last = convergence.look(now, nanos);
+        notes = now.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
+        trouble = now.tasks().stream()
+                .map(Task::getStatus)
+                .filter(status -> !status.getErr().isEmpty() && status.getState() != TaskState.TASK_RUNNING)
+                .max(Comparator.comparing(status -> Timestamps.instant(status.getTimestamp())))
+                .map(status -> status.getErr().replace('\n', ' '))
+                .orElse("");
+        awaited = now.awaited();
+        idle = now.tasks().stream().noneMatch(TaskStates::active);
+        if (trouble.isEmpty() && now.isUpdating() && !awaited.isEmpty()) {
+            trouble = now.service().getUpdateStatus().getMessage();
+        }
+        if (unchanged && last.converged() && isSettled(now) && hasRunLong(now, clock)) {
+            last = new View(last.lines(), true, Optional.of(new View.End.Done("unchanged")));
+        }
+    }
+
+    /** A paused update does not matter if all replicas are up to date. A global service may have more nodes to go. */
+    private boolean isSettled(Snapshot now) {
+        return now.service().getUpdateStatus().getState() == UpdateStatus.State.PAUSED
+                ? !now.service().getSpec().hasGlobal()
+                : !now.isUpdating() && !failed();
+    }
+
+    private static boolean hasRunLong(Snapshot now, Instant clock) {
+        return now.tasks().stream()
+                .map(Task::getStatus)
+                .filter(status -> status.getState() == TaskState.TASK_RUNNING)
+                .allMatch(status ->
+                        Timestamps.instant(status.getTimestamp()).plus(LONG).isBefore(clock));
+    }
+
+    boolean ended() {
+        return last.end().isPresent();
+    }
+
+    boolean done() {
+        return last.end().filter(View.End.Done.class::isInstance).isPresent();
+    }
+
+    private boolean failed() {
+        return ended() && !done();
+    }
+
+    /** The failed service for which this one waits, directly or through others. */
+    private Optional<ServiceProgress> blocker(List<ServiceProgress> all, Set<ServiceProgress> seen) {
+        if (ended() || !seen.add(this)) {
+            return Optional.empty();
+        }
+        return awaited.stream()
+                .flatMap(dependency -> all.stream().filter(other -> other.is(dependency)))
+                .flatMap(other -> other.failed() ? Stream.of(other) : other.blocker(all, seen).stream())
+                .findFirst();
+    }
+
+    /** Called when another service has come up: many services fail until a service that they need is running. */
+    void retry() {
+        if (!done()) {
+            convergence.forgive();
+            last = new View(last.lines(), last.converged(), Optional.empty());
+        }
+    }
+
+    /** How many tasks run, and why the others do not. There is no countdown, because it would add a line to a log each second. */
+    private View.Line line() {
+        String overall = last.lines().isEmpty() ? "" : last.lines().getFirst().text();
+        String state = last.end()
+                .map(end -> switch (end) {
+                    case View.End.Done(String message) -> message.isEmpty() ? "converged" : message;
+                    // The rest of the message is printed at the end.
+                    case View.End.Failed failed ->
+                        failed.message().lines().findFirst().orElse("");
+                })
+                .orElse(last.converged() ? "checking that they keep running" : trouble);
+        return new View.Line(name, overall + (overall.isEmpty() || state.isEmpty() ? "" : ", ") + state + notes);
+    }
+
+    /**
+     * Combines the views of several services. The wait ends when each service has a result or waits for a failed one.
+     * It ends immediately if a service that others wait for has failed and is not tried again.
+     *
+     * @param reason gives the final message for a failure
+     */
+    static View together(List<ServiceProgress> courses, Function<View.End.Failed, String> reason) {
+        List<View.Line> lines = courses.stream().map(ServiceProgress::line).toList();
+        boolean converged = courses.stream().allMatch(course -> course.last.converged());
+        Map<ServiceProgress, ServiceProgress> blockers = new HashMap<>();
+        courses.forEach(
+                course -> course.blocker(courses, new HashSet<>()).ifPresent(blocker -> blockers.put(course, blocker)));
+        if (blockers.values().stream().noneMatch(blocker -> blocker.idle)
+                && !courses.stream().allMatch(course -> course.ended() || blockers.containsKey(course))) {
+            return new View(lines, converged, Optional.empty());
+        }
+        List<String> failed = new ArrayList<>();
+        for (ServiceProgress course : courses) {
+            if (course.last.end().orElse(null) instanceof View.End.Failed end) {
+                failed.add(course.name + ": " + reason.apply(end));
+            }
+        }
+        courses.stream()
+                .filter(blockers::containsKey)
+                .forEach(course -> failed.add(course.name + ": waits for "
+                        + Objects.requireNonNull(blockers.get(course)).name + ", which has failed"));
+        blockers.values().stream()
+                .map(blocker -> blocker.name)
+                .distinct()
+                .sorted()
+                .forEach(name -> failed.add("To run it again as it is: muster service update --force " + name));
+        View.End end = failed.isEmpty()
+                ? new View.End.Done("")
+                : new View.End.Failed(String.join("\n", failed), Optional.empty());
+        return new View(lines, converged, Optional.of(end));
+    }
+
+    /** The message after a timeout: lists all services that do not run yet. */
+    static String open(Duration waited, Collection<ServiceProgress> courses) {
+        return courses.stream()
+                .filter(course -> !course.done())
+                .map(ServiceProgress::line)
+                .map(line -> "\n" + line.title() + ": " + line.text())
+                .collect(Collectors.joining(
+                        "",
+                        "These services have not converged within " + GoDuration.format(waited)
+                                + ". The deploy goes on in the cluster.",
+                        ""));
+    }
+}

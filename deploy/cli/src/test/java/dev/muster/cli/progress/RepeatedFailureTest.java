@@ -1,0 +1,181 @@
+package dev.muster.cli.progress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.Annotations;
+import dev.muster.api.Meta;
+import dev.muster.api.ReplicatedMode;
+import dev.muster.api.RestartHistory;
+import dev.muster.api.RestartPolicy;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStatus;
+import dev.muster.api.UpdateStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RepeatedFailureTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final Service WEB = Service.newBuilder()
+            .setSpec(ServiceSpec.newBuilder()
+                    .setAnnotations(Annotations.newBuilder().setName("web"))
+                    .setReplicated(ReplicatedMode.newBuilder().setReplicas(1)))
+            .build();
+
+    private final RepeatedFailure cause = new RepeatedFailure();
+    private int made;
+
+    private Task ended(TaskState state, String error) {
+        return task(state, TaskState.TASK_SHUTDOWN, error);
+    }
+
+    private Task task(TaskState state, TaskState desired, String error) {
+        made++;
+        return Task.newBuilder()
+                .setId("t" + made)
+                .setSlot(1)
+                .setMeta(Meta.newBuilder().setCreatedAt(Timestamp.newBuilder().setSeconds(made)))
+                .setDesiredState(desired)
+                .setStatus(TaskStatus.newBuilder().setState(state).setErr(error))
+                .build();
+    }
+
+    private Optional<View.End> judge(Service service, long seconds, Task... tasks) {
+        return cause.judge(new Snapshot(service, List.of(tasks), Set.of()), seconds * SECOND, false);
+    }
+
+    @Test
+    void aTaskThatFailsAgainAndAgainIsNotWaitedFor() {
+        Task first = ended(TaskState.TASK_FAILED, "one");
+        Task second = ended(TaskState.TASK_FAILED, "two");
+        Task next = task(TaskState.TASK_READY, TaskState.TASK_READY, "");
+        assertThat(judge(WEB, 0, first, second, next)).isEmpty();
+        Task third = ended(TaskState.TASK_REJECTED, "three");
+        assertThat(judge(WEB, 1, third, first, next, second))
+                .contains(new View.End.Failed(
+                        "task web.1 has failed 3 times, and is tried again: three\n"
+                                + "See `muster service ps --no-trunc web`.",
+                        Optional.of("t4")));
+    }
+
+    private Task after(long restarts, Task task) {
+        return task.toBuilder()
+                .setRestarts(RestartHistory.newBuilder().setTotal(restarts))
+                .build();
+    }
+
+    /** With a task history limit of 1 or 2, most tasks that failed are gone before anybody sees them. */
+    @Test
+    void failuresThatTheClusterKeepsNoTasksOfCountToo() {
+        Task starting = task(TaskState.TASK_READY, TaskState.TASK_READY, "");
+        assertThat(judge(WEB, 0, after(7, starting))).isEmpty();
+        assertThat(judge(WEB, 1, after(8, task(TaskState.TASK_RUNNING, TaskState.TASK_RUNNING, ""))))
+                .as("for a moment")
+                .isEmpty();
+        assertThat(judge(WEB, 2, after(9, starting))).isEmpty();
+        assertThat(judge(WEB, 3, after(9, ended(TaskState.TASK_FAILED, "why")), after(10, starting)))
+                .hasValueSatisfying(
+                        end -> assertThat(end.toString()).contains("has failed 3 times, and is tried again: why"));
+    }
+
+    @Test
+    void aTaskThatIsNotTriedAgainIsNotWaitedForAfterAMoment() {
+        Task failed = ended(TaskState.TASK_FAILED, "task: non-zero exit (1)");
+        Service once = restarting(RestartPolicy.newBuilder().setCondition(RestartPolicy.Condition.NONE));
+        assertThat(judge(once, 0, failed)).isEmpty();
+        assertThat(judge(once, 2, failed)).isEmpty();
+        assertThat(judge(once, 3, failed).orElseThrow())
+                .isInstanceOfSatisfying(
+                        View.End.Failed.class,
+                        end -> assertThat(end.message())
+                                .startsWith("task web.1 has failed, and is not tried again: task: non-zero exit (1)"));
+        Service twice = restarting(RestartPolicy.newBuilder().setMaxAttempts(2));
+        assertThat(judge(twice, 6, failed)).isPresent();
+    }
+
+    private static Service restarting(RestartPolicy.Builder policy) {
+        Service.Builder service = WEB.toBuilder();
+        service.getSpecBuilder().getTaskBuilder().setRestart(policy);
+        return service.build();
+    }
+
+    @Test
+    void aTaskThatIsAlwaysTriedAgainIsWaitedForWhileTheManagersAreBusy() {
+        Task failed = ended(TaskState.TASK_REJECTED, "no such path");
+        assertThat(judge(WEB, 0, failed)).isEmpty();
+        assertThat(judge(WEB, 29, failed)).isEmpty();
+        assertThat(judge(WEB, 30, failed)).isPresent();
+    }
+
+    @Test
+    void aTaskThatRunsAfterFailuresAndAnUpdateThatJudgesItselfAreWaitedFor() {
+        Task[] failures = {
+            ended(TaskState.TASK_FAILED, ""), ended(TaskState.TASK_FAILED, ""), ended(TaskState.TASK_FAILED, "")
+        };
+        Task runs = task(TaskState.TASK_RUNNING, TaskState.TASK_RUNNING, "");
+        assertThat(judge(WEB, 0, failures[0], failures[1], failures[2], runs)).isEmpty();
+        Service updating = WEB.toBuilder()
+                .setUpdateStatus(UpdateStatus.newBuilder().setState(UpdateStatus.State.UPDATING))
+                .build();
+        assertThat(judge(updating, 60, failures)).isEmpty();
+    }
+
+    @Test
+    void aTaskThatIsToldToStopAfterFailuresIsNoFailure() {
+        Task failed = ended(TaskState.TASK_FAILED, "one");
+        Task stopping = task(TaskState.TASK_RUNNING, TaskState.TASK_REMOVE, "");
+        assertThat(judge(WEB, 0, failed, stopping)).isEmpty();
+        assertThat(judge(WEB, 60, failed, stopping)).isEmpty();
+    }
+
+    @Test
+    void failuresCountAnewOnceTheyAreForgiven() {
+        Task[] tasks = {
+            ended(TaskState.TASK_FAILED, ""),
+            ended(TaskState.TASK_FAILED, ""),
+            ended(TaskState.TASK_FAILED, ""),
+            task(TaskState.TASK_READY, TaskState.TASK_READY, "")
+        };
+        cause.forgive();
+        assertThat(judge(WEB, 0, tasks)).isEmpty();
+        assertThat(judge(WEB, 1, tasks)).isEmpty();
+        Task next = task(TaskState.TASK_READY, TaskState.TASK_READY, "");
+        assertThat(judge(
+                        WEB,
+                        2,
+                        tasks[2],
+                        ended(TaskState.TASK_FAILED, ""),
+                        ended(TaskState.TASK_FAILED, ""),
+                        ended(TaskState.TASK_FAILED, "last"),
+                        next))
+                .hasValueSatisfying(end -> assertThat(end.toString()).contains("has failed 3 times", "last"));
+    }
+
+    @Test
+    void aTaskThatMayEndIsNotWaitedForOnceItHasEndedWell() {
+        Task migration = ended(TaskState.TASK_COMPLETE, "");
+        assertThat(judge(WEB, 0, migration)).isEmpty();
+        assertThat(judge(WEB, 4, migration)).isEmpty();
+        assertThat(judge(WEB, 5, migration).orElseThrow()).isInstanceOf(View.End.Done.class);
+    }
+
+    @Test
+    void aTaskThatEndsAgainAndAgainInsteadOfRunningOnIsNotWaitedFor() {
+        Task[] tasks = {
+            ended(TaskState.TASK_COMPLETE, ""),
+            ended(TaskState.TASK_COMPLETE, ""),
+            ended(TaskState.TASK_COMPLETE, ""),
+            task(TaskState.TASK_READY, TaskState.TASK_READY, "")
+        };
+        assertThat(judge(WEB, 0, tasks).orElseThrow())
+                .isInstanceOfSatisfying(
+                        View.End.Failed.class,
+                        end -> assertThat(end.message())
+                                .startsWith("task web.1 has ended 3 times, and is tried again: its command ends"));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.muster.node.api;
+
+import dev.muster.api.Kind;
+import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.node.host.Host;
+import dev.muster.node.member.ClusterPart;
+import dev.muster.node.member.Member;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a component running for as long as this node is a manager. The component is updated every few seconds, and
+ * immediately when the cluster's own settings change. One virtual thread.
+ */
+final class ManagerComponent implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ManagerComponent.class.getName());
+
+    /** The interval between checks whether this node has become a manager or is no longer one. */
+    private static final Duration PULSE = Duration.ofSeconds(2);
+
+    /** The component to keep running. One thread calls it. */
+    interface Life {
+        /**
+         * Brings the component up to date.
+         *
+         * @param states the cluster states of this node's manager; they have no cluster if the node is not a manager
+         */
+        void attend(ClusterStates states);
+
+        /** Called when this node's manager has stopped or was replaced by a new one. */
+        void end();
+    }
+
+    /** The empty states that a node follows while it is not a manager. */
+    private final ClusterStates nothing = new ClusterStates();
+
+    private final LongSupplier nanoTime;
+    private final Supplier<Optional<ClusterStates>> manager;
+    private final Life life;
+    private final Thread thread;
+
+    /** Does nothing before {@link #start}. */
+    ManagerComponent(String name, Host host, ClusterPart part, Life life) {
+        this(
+                name,
+                host.sources().nanoTime(),
+                () -> part.member().flatMap(Member::manager).map(ManagerNode::states),
+                life);
+    }
+
+    /** @param manager the states of this node's manager; empty while it is not a manager */
+    ManagerComponent(String name, LongSupplier nanoTime, Supplier<Optional<ClusterStates>> manager, Life life) {
+        this.nanoTime = nanoTime;
+        this.manager = manager;
+        this.life = life;
+        this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                follow(source());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            life.end();
+        }
+    }
+
+    private ClusterStates source() {
+        return manager.get().orElse(nothing);
+    }
+
+    private void follow(ClusterStates states) throws InterruptedException {
+        try (var updates = states.subscribe()) {
+            boolean failing = false;
+            while (source().equals(states)) {
+                try {
+                    life.attend(states);
+                    failing = false;
+                } catch (RuntimeException e) {
+                    if (!failing) {
+                        LOG.log(
+                                System.Logger.Level.ERROR,
+                                thread.getName() + " is not up to date; it is tried again",
+                                e);
+                    }
+                    failing = true;
+                }
+                awaitChange(updates);
+            }
+        } finally {
+            life.end();
+        }
+    }
+
+    /** Returns immediately when clients or the root may have changed. */
+    private void awaitChange(ClusterStates.Subscription updates) throws InterruptedException {
+        long end = nanoTime.getAsLong() + PULSE.toNanos();
+        for (long left = PULSE.toNanos(); left > 0; left = end - nanoTime.getAsLong()) {
+            var update = updates.await(Duration.ofNanos(left));
+            if (update.filter(one -> one.touched().touches(Kind.KIND_CLUSTER)).isPresent()) {
+                return;
+            }
+        }
+    }
+
+    /** Waits until the thread has ended, if it was ever started. */
+    @Override
+    public void close() {
+        if (!thread.isAlive()) {
+            return;
+        }
+        thread.interrupt();
+        try {
+            var _ = thread.join(PULSE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.muster.manager.dashboard;
+
+import java.time.Instant;
+
+/** Lets a limited number of lines pass per second, and counts the others. One thread. */
+final class LineRateLimit {
+    private final int mostPerSecond;
+    private long second;
+    private int passed;
+    private long leftOut;
+
+    LineRateLimit(int mostPerSecond) {
+        this.mostPerSecond = mostPerSecond;
+    }
+
+    boolean lets(Instant now) {
+        begin(now);
+        if (passed < mostPerSecond) {
+            passed++;
+            return true;
+        }
+        leftOut++;
+        return false;
+    }
+
+    private void begin(Instant now) {
+        if (now.getEpochSecond() != second) {
+            second = now.getEpochSecond();
+            passed = 0;
+        }
+    }
+
+    /** The number of lines dropped in completed seconds since the last call. */
+    long takeLeftOut(Instant now) {
+        if (now.getEpochSecond() == second) {
+            return 0;
+        }
+        long count = leftOut;
+        leftOut = 0;
+        return count;
+    }
+}

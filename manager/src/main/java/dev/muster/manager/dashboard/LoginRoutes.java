@@ -1,0 +1,169 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.Actor;
+import dev.muster.http.Exchange;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.dashboard.openid.OpenId;
+import dev.muster.manager.dashboard.session.Identities;
+import dev.muster.manager.dashboard.session.LoginCodes;
+import dev.muster.manager.dashboard.session.Session;
+import dev.muster.manager.dashboard.session.Sessions;
+import dev.muster.manager.login.SignIn;
+import dev.muster.manager.write.CurrentActor;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * Signs users in and out. They sign in with the code of a link that {@code muster dashboard} printed, or with name and
+ * password. Any thread.
+ */
+final class LoginRoutes {
+    private static final System.Logger LOG = System.getLogger(LoginRoutes.class.getName());
+
+    private final DashboardContext context;
+    private final LoginCodes codes;
+    private final Sessions sessions;
+    private final Identities identities;
+    private final Optional<OpenId> provider;
+
+    /** @param provider an identity provider with which users can also sign in; empty if there is none */
+    LoginRoutes(
+            DashboardContext context,
+            LoginCodes codes,
+            Sessions sessions,
+            Identities identities,
+            Optional<OpenId> provider) {
+        this.provider = provider;
+        this.context = context;
+        this.codes = codes;
+        this.sessions = sessions;
+        this.identities = identities;
+    }
+
+    /** Answers with the half of the session that the page keeps; the other one is a cookie. */
+    void login(Exchange exchange) throws IOException {
+        Form form = Form.of(exchange);
+        Sessions.Halves halves;
+        if (form.has("code")) {
+            halves = byCode(exchange, form.text("code"));
+        } else if (form.has("provided")) {
+            halves = byProvider(exchange, form);
+        } else {
+            halves = byPassword(exchange, form.text("name"), form.text("password"));
+        }
+        // The new cookie replaces that of a link's session, which the browser then cannot end.
+        if (!form.has("code") && sessions.callerByLink(exchange, "").isPresent()) {
+            var _ = sessions.end(exchange);
+            tellOthers();
+        }
+        exchange.responseHeader("Set-Cookie", halves.cookie())
+                .responseHeader("Cache-Control", "no-store")
+                .respond(200, "text/plain", halves.key().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Sessions.Halves byCode(Exchange exchange, String code) {
+        if (!codes.use(code)) {
+            throw new HttpFailure(401, "this link has been used, or is older than 10 minutes");
+        }
+        note("root", identities.address(exchange));
+        return sessions.startOfRoot();
+    }
+
+    private Sessions.Halves byPassword(Exchange exchange, String name, String password) {
+        identities.requireDoor(exchange);
+        var users = context.control().get().users();
+        String address = identities.address(exchange);
+        boolean local = !context.contact().get().outage().isEmpty();
+        SignIn outcome = local
+                ? users.signInLocally(name, password, address, sessions.knows(exchange, name))
+                : users.signIn(name, password, address, sessions.knows(exchange, name));
+        if (local && outcome instanceof SignIn.Known) {
+            note(name, address);
+        }
+        return switch (outcome) {
+            case SignIn.Known known -> sessions.start(known.user());
+            case SignIn.Unknown _ -> throw new HttpFailure(401, "the name or the password is wrong");
+            case SignIn.Later later ->
+                throw new HttpFailure(
+                        429,
+                        "too many logins have failed: try again in "
+                                + Math.max(1, later.in().toSeconds()) + " s");
+        };
+    }
+
+    private OpenId provider(Exchange exchange) {
+        identities.requireDoor(exchange);
+        return provider.orElseThrow(
+                () -> new HttpFailure(404, "there is no identity provider (musterd --dashboard-oidc)"));
+    }
+
+    /** Answers with the address of the identity provider's login page. */
+    void leaveForProvider(Exchange exchange) throws IOException {
+        String address = provider(exchange).begin(Form.of(exchange).text("site"));
+        exchange.responseHeader("Cache-Control", "no-store")
+                .respond(200, "text/plain", address.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Sessions.Halves byProvider(Exchange exchange, Form form) {
+        OpenId.Person person = provider(exchange).finish(form.text("site"), form.text("provided"), form.text("state"));
+        note(person.name(), identities.address(exchange));
+        return sessions.startOfOutsider(person.name(), person.role());
+    }
+
+    /** Records a login in the audit log, if the cluster can accept writes. */
+    private void note(String name, String address) {
+        if (context.contact().get().leaderless().isPresent()) {
+            LOG.log(System.Logger.Level.INFO, "login as {0} from {1}", name, address);
+            return;
+        }
+        Actor actor = Actor.newBuilder().setName(name).setAddress(address).build();
+        try {
+            CurrentActor.as(actor, () -> {
+                context.control().get().dashboard().noteLogin();
+                return actor;
+            });
+        } catch (ControlFailure failure) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "login as {0} from {1}, not in the audit: {2}",
+                    name,
+                    address,
+                    failure.text());
+        }
+    }
+
+    /** Ends the session here immediately, and on the other managers as soon as they can be told. */
+    void logout(Exchange exchange) throws IOException {
+        if (identities.isKnownByProxy(exchange)) {
+            throw new HttpFailure(409, "The proxy in front of this dashboard has signed you in: sign out there.");
+        }
+        exchange.responseHeader("Set-Cookie", sessions.end(exchange))
+                .respond(
+                        200,
+                        "text/plain",
+                        (tellOthers()
+                                        ? "You are signed out."
+                                        : "You are signed out on this manager. The others hear of it as soon as a"
+                                                + " majority of managers answers.")
+                                .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Stores in the cluster which sessions have ended here; false if some are not stored yet. */
+    boolean tellOthers() {
+        for (Session session : sessions.untold()) {
+            try {
+                context.control().get().dashboard().end(session.name(), session.began());
+                sessions.told(session);
+            } catch (ControlFailure failure) {
+                LOG.log(
+                        System.Logger.Level.DEBUG,
+                        "the other managers do not know of a logout yet: {0}",
+                        failure.text());
+                return false;
+            }
+        }
+        return true;
+    }
+}

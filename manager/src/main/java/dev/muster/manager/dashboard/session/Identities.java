@@ -1,0 +1,78 @@
+package dev.muster.manager.dashboard.session;
+
+import dev.muster.http.Exchange;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.access.HttpAccess;
+import java.util.Optional;
+
+/**
+ * Identifies the user of a request: one who has signed in here, or one whom a proxy has authenticated. If there is a
+ * proxy, the only other way in is a link from {@code muster dashboard}. Any thread.
+ */
+public final class Identities implements HttpAccess.Callers {
+    private final Sessions sessions;
+    private final Optional<TrustedProxy> proxy;
+
+    /** @param proxy the proxy that all users must come through; empty if there is none */
+    public Identities(Sessions sessions, Optional<TrustedProxy> proxy) {
+        this.sessions = sessions;
+        this.proxy = proxy;
+    }
+
+    @Override
+    public HttpCaller of(Exchange exchange) {
+        String address = address(exchange);
+        return sessions.callerByLink(exchange, address)
+                .or(() -> byOthers(exchange))
+                .or(() -> mayEnter(exchange) ? sessions.caller(exchange, address) : Optional.empty())
+                .orElseThrow(() -> mayEnter(exchange) ? new HttpFailure(401, "sign in first") : elsewhere());
+    }
+
+    private static HttpFailure elsewhere() {
+        return new HttpFailure(
+                403,
+                "People come in through the proxy in front of this dashboard. A link of `muster dashboard`, run on a"
+                        + " manager, works here too.");
+    }
+
+    /**
+     * Requires the key header, even without a key, because only this site's own pages send it: a link on another site
+     * must not act in a user's name.
+     */
+    private Optional<HttpCaller> byOthers(Exchange exchange) {
+        return proxy.filter(one -> one.sends(exchange)
+                        && exchange.header(Sessions.KEY_HEADER).isPresent())
+                .flatMap(one -> one.person(exchange));
+    }
+
+    /** The user's address, with or without a proxy. */
+    public String address(Exchange exchange) {
+        return proxy.filter(one -> one.sends(exchange))
+                .map(one -> one.client(exchange))
+                .orElseGet(exchange::address);
+    }
+
+    /** Whether signing in by name is allowed for this request's origin. */
+    private boolean mayEnter(Exchange exchange) {
+        return proxy.map(one -> one.sends(exchange)).orElse(true);
+    }
+
+    /** Refuses requests that must come through the proxy but do not. */
+    public void requireDoor(Exchange exchange) {
+        if (!mayEnter(exchange)) {
+            throw elsewhere();
+        }
+    }
+
+    /** Whether the request comes from the proxy, which may serve many users. */
+    public boolean isByProxy(Exchange exchange) {
+        return proxy.filter(one -> one.sends(exchange)).isPresent();
+    }
+
+    /** Whether the proxy has signed the user in. Such a user can sign out only at the proxy. */
+    public boolean isKnownByProxy(Exchange exchange) {
+        return sessions.callerByLink(exchange, "").isEmpty()
+                && byOthers(exchange).isPresent();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.muster.manager.dashboard.view;
+
+import dev.muster.api.Node;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How reliable a page's data is, and where else to look. Pure.
+ *
+ * @param sentence shown above the page; empty if the answering manager has a leader
+ * @param more an explanation of the sentence, with advice
+ * @param closed whether changes are impossible now
+ * @param others where the other managers serve the dashboard
+ */
+public record Freshness(Mark mark, String sentence, String more, boolean closed, List<Door> others, Contact contact) {
+    /** An election is usually over within this time, and need not be shown. */
+    private static final Duration ELECTION = Duration.ofSeconds(2);
+
+    /** The dashboard of another manager. */
+    public record Door(String name, String address) {}
+
+    /**
+     * A manager's contact with the other managers.
+     *
+     * @param node its own id
+     * @param leaderless since when it has had no leader; empty while there is one
+     * @param answering how many of {@code all} managers answer, if they are too few to elect a leader; otherwise both
+     *     are 0
+     * @param silent the Raft member ids of those that then do not answer
+     * @param outage why there are too few, and what to do; empty if there are enough
+     */
+    public record Contact(
+            String node, Optional<Instant> leaderless, int answering, int all, Set<String> silent, String outage) {
+        /** The contact of a manager that has a leader. */
+        public static Contact led(String node) {
+            return new Contact(node, Optional.empty(), 0, 0, Set.of(), "");
+        }
+    }
+
+    public static Freshness of(ClusterState state, Contact contact, Instant now) {
+        List<Door> others = others(state, contact.node());
+        if (contact.leaderless()
+                .filter(since -> !now.isBefore(since.plus(ELECTION)))
+                .isEmpty()) {
+            return new Freshness(Mark.OK, "", "", false, others, contact);
+        }
+        String since = new Age(contact.leaderless().get(), now).clock() + " UTC";
+        if (contact.outage().isEmpty()) {
+            return new Freshness(
+                    Mark.RUN, "The managers are electing a leader.", "Changes wait for it.", false, others, contact);
+        }
+        String sentence;
+        if (contact.answering() == 1) {
+            sentence = "This manager hears no other one since " + since + ". What you see is from then.";
+        } else if (contact.answering() > 1) {
+            sentence = "Only " + contact.answering() + " of " + contact.all() + " managers answer, since " + since
+                    + ". Nothing can be changed.";
+        } else {
+            sentence = "This manager has no part in decisions yet. What you see may be old.";
+        }
+        String look = contact.answering() == 1 && !others.isEmpty()
+                ? "Look at the other managers first. If their dashboards are as usual, only this manager is cut off. "
+                : "";
+        return new Freshness(Mark.BAD, sentence, look + Words.sentence(contact.outage()), true, others, contact);
+    }
+
+    /** The time of the data on a page, if it is old. */
+    Optional<Instant> asOf() {
+        return contact.leaderless().filter(_ -> closed);
+    }
+
+    /** The summary of the whole cluster while the data is old: the managers are all that is known. */
+    Optional<Summary> say() {
+        return asOf().map(_ -> new Summary(
+                Mark.BAD,
+                contact.answering() == 0
+                        ? "This manager is not part of a majority."
+                        : contact.answering() + " of " + contact.all() + " managers "
+                                + (contact.answering() == 1 ? "answers." : "answer."),
+                "Containers keep running, but their state is not known here, and nothing can be changed.",
+                "no majority"));
+    }
+
+    private static List<Door> others(ClusterState state, String self) {
+        return state.managers().values().stream()
+                .filter(node -> !node.getId().equals(self)
+                        && !node.getDescription().getDashboard().isEmpty())
+                .map(Freshness::door)
+                .sorted(Comparator.comparing(Door::name).thenComparing(Door::address))
+                .toList();
+    }
+
+    private static Door door(Node node) {
+        return new Door(
+                node.getDescription().getHostname(),
+                "https://" + node.getDescription().getDashboard());
+    }
+}

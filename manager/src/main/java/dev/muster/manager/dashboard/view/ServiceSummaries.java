@@ -1,0 +1,64 @@
+package dev.muster.manager.dashboard.view;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The summaries of one service, and of several. Pure. */
+final class ServiceSummaries {
+    /** A longer reason is shown below the sentence, not in it. */
+    private static final int MAX_LENGTH = 100;
+
+    private ServiceSummaries() {}
+
+    /** @param risk the effect of one more failure on the service's update; empty if there is none */
+    static Summary of(ServiceHealth health, String risk) {
+        String runs = health.name() + " has " + health.counts();
+        String is = health.name() + " is " + health.status() + ".";
+        return switch (health.mark()) {
+            case BAD, WARN -> trouble(health, runs, risk);
+            case RUN -> new Summary(Mark.RUN, is, others(health), runs);
+            case OFF, NOT ->
+                new Summary(
+                        Mark.OFF,
+                        is,
+                        health.desired() == 0
+                                ? "No task is desired."
+                                : others(health) + " Tasks that end are not started again.",
+                        runs);
+            case OK -> new Summary(Mark.OK, is, health.status().equals("healthy") ? others(health) : "", health.name());
+        };
+    }
+
+    /** The summary of services of which none is in trouble; empty if all are healthy. */
+    static Optional<Summary> unsettled(List<ServiceHealth> all) {
+        List<ServiceHealth> some = all.stream()
+                .filter(one -> one.mark() == Mark.RUN || one.isShort())
+                .toList();
+        if (some.isEmpty()) {
+            return Optional.empty();
+        }
+        ServiceHealth first = some.getFirst();
+        String statuses = String.join(
+                " or ", some.stream().map(ServiceHealth::status).distinct().toList());
+        return Optional.of(new Summary(
+                first.mark(),
+                some.size() == 1
+                        ? first.name() + " is " + first.status() + ": " + first.counts() + "."
+                        : some.size() + " services are " + statuses + ".",
+                some.size() < all.size() ? "The other services are healthy." : "",
+                first.status()));
+    }
+
+    private static Summary trouble(ServiceHealth health, String runs, String risk) {
+        boolean fits = !health.reason().isEmpty() && health.reason().length() <= MAX_LENGTH;
+        return new Summary(
+                health.mark(),
+                fits ? health.reason() : runs + ".",
+                ((fits ? others(health) : health.reason()) + " " + risk).strip(),
+                runs);
+    }
+
+    private static String others(ServiceHealth health) {
+        return health.counts() + ".";
+    }
+}

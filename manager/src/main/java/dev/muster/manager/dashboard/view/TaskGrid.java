@@ -1,0 +1,164 @@
+package dev.muster.manager.dashboard.view;
+
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.NodeUsage;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.usage.UsageView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The overview of a small cluster: a row for each service, a column for each node, and a mark for each task. Problems
+ * come first.
+ *
+ * @param total the usage of all nodes, in percent; empty if not known
+ * @param more services that have no row
+ */
+public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total, int more) {
+    /** With more nodes, {@link NodeColumns} are more useful. */
+    static final int MAX_NODES = 12;
+
+    private static final int MAX_ROWS = 60;
+
+    /**
+     * A node.
+     *
+     * @param gone since when the node is down, and what became of its tasks; empty if it is up
+     */
+    public record Column(String id, String name, String role, Mark mark, String says, String gone, Meter.Host use) {}
+
+    /**
+     * A service.
+     *
+     * @param lit whether the address highlights this service
+     */
+    public record Row(ServiceHealth service, List<List<Dot>> cells, List<Dot> waiting, boolean lit) {}
+
+    /** A task. */
+    public record Dot(Mark mark, String word) {}
+
+    /**
+     * Builds the table.
+     *
+     * @param lit the name of a service to highlight; empty for none
+     * @param ended whether ended tasks are shown too
+     */
+    static TaskGrid of(PageModel moment, String lit, boolean ended) {
+        ClusterState state = moment.state();
+        List<Node> nodes = state.nodes().values().stream()
+                .sorted(Comparator.comparing((Node node) -> node.getStatus().getState() != NodeState.NODE_READY)
+                        .thenComparing(node -> !node.getManagerStatus().getLeader())
+                        .thenComparing(node -> !node.hasManagerStatus())
+                        .thenComparing(node -> node.getDescription().getHostname()))
+                .toList();
+        List<Row> rows = moment.services().stream()
+                .sorted(Comparator.comparing(service -> !service.name().equals(lit)))
+                .limit(MAX_ROWS)
+                .map(service -> row(state, service, nodes, lit, ended))
+                .toList();
+        return new TaskGrid(
+                nodes.stream().map(node -> column(moment, node)).toList(),
+                rows,
+                total(moment.usage(), nodes),
+                Math.max(0, moment.services().size() - MAX_ROWS));
+    }
+
+    private static Row row(ClusterState state, ServiceHealth service, List<Node> nodes, String lit, boolean ended) {
+        Map<String, List<Dot>> byNode = new HashMap<>();
+        for (var slot : state.slots(service.id()).values()) {
+            for (Task task : slot.values()) {
+                if (ended || TaskStates.active(task)) {
+                    Dot dot = TaskStates.active(task) ? SlotView.dot(state, task, slot.values()) : dot(task);
+                    byNode.computeIfAbsent(task.getNodeId(), _ -> new ArrayList<>())
+                            .add(dot);
+                }
+            }
+        }
+        return new Row(
+                service,
+                nodes.stream()
+                        .map(node -> byNode.getOrDefault(node.getId(), List.of()))
+                        .collect(Collectors.toUnmodifiableList()),
+                byNode.getOrDefault("", List.of()),
+                service.name().equals(lit));
+    }
+
+    static Dot dot(Task task) {
+        return switch (task.getStatus().getState()) {
+            case TASK_RUNNING -> new Dot(Mark.OK, "running");
+            case TASK_NEW, TASK_PENDING -> new Dot(Mark.WARN, "waiting");
+            case TASK_FAILED, TASK_REJECTED, TASK_ORPHANED -> new Dot(Mark.BAD, "failed");
+            case TASK_COMPLETE, TASK_SHUTDOWN -> new Dot(Mark.OFF, "ended");
+            default -> new Dot(Mark.RUN, "starting");
+        };
+    }
+
+    private static Column column(PageModel moment, Node node) {
+        boolean down = node.getStatus().getState() == NodeState.NODE_DOWN;
+        String since = new Age(Timestamps.instant(node.getStatus().getSince()), moment.now()).minute();
+
+        return new Column(
+                node.getId(),
+                node.getDescription().getHostname(),
+                role(node),
+                Nodes.mark(node),
+                Nodes.says(node),
+                down ? "down since " + since + moved(moment.state(), node) : "",
+                Meter.of(moment.state(), moment.usage(), node));
+    }
+
+    /** What became of the tasks that were lost with a node, as far as they are still known. */
+    private static String moved(ClusterState state, Node node) {
+        Map<Boolean, Long> replaced = state.tasksByNode(node.getId()).values().stream()
+                .filter(task -> task.getSlot() > 0 && task.getDesiredState() != TaskState.TASK_REMOVE)
+                .filter(task -> !TaskStates.ended(task) || task.getStatus().getState() == TaskState.TASK_ORPHANED)
+                .collect(Collectors.partitioningBy(
+                        task -> state.tasksBySlot(task.getServiceId(), task.getSlot()).stream()
+                                .anyMatch(other -> TaskStates.active(other)
+                                        && other.getStatus().getState() == TaskState.TASK_RUNNING
+                                        && !other.getNodeId().equals(node.getId())),
+                        Collectors.counting()));
+        long left = replaced.getOrDefault(false, 0L);
+        if (left > 0) {
+            return ", " + Words.count(left, "task has", "tasks have") + " not moved";
+        }
+        return replaced.getOrDefault(true, 0L) > 0 ? ", its tasks moved" : "";
+    }
+
+    private static List<String> total(UsageView usage, List<Node> nodes) {
+        long[] used = new long[3];
+        long[] has = new long[3];
+        for (Node node : nodes) {
+            NodeUsage uses = usage.node(node.getId()).orElse(NodeUsage.getDefaultInstance());
+            if (uses.getMemoryKib() > 0) {
+                var resources = node.getDescription().getResources();
+                used[0] += uses.getCpuPercent() * 10_000_000L;
+                has[0] += resources.getNanoCpus();
+                used[1] += uses.getMemoryKib() * 1024;
+                has[1] += resources.getMemoryBytes();
+                used[2] += uses.getDiskMib();
+                has[2] += uses.getDiskSizeMib();
+            }
+        }
+        return IntStream.range(0, used.length)
+                .mapToObj(i -> has[i] == 0 ? "" : Integer.toString(Meter.percent(used[i], has[i])))
+                .toList();
+    }
+
+    static String role(Node node) {
+        if (!node.hasManagerStatus()) {
+            return "worker";
+        }
+        return node.getManagerStatus().getLeader() ? "leader" : "manager";
+    }
+}

@@ -1,0 +1,122 @@
+package dev.muster.manager.orchestrator.enforcer;
+
+import dev.muster.api.GenericResource;
+import dev.muster.api.Node;
+import dev.muster.api.Task;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
+import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.FreeResources;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.state.ClusterState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Finds the tasks that cannot stay on their node although the node is up: it is drained, no longer meets the
+ * constraints, or no longer has the resources that they hold. A task is left to the update of its service if only the new constraints exclude
+ * its node: the update keeps it until its successor has a place. A paused node keeps its tasks. Tasks of global services
+ * are stopped by their own orchestrators, unless resources are the reason. Caches its results; one thread, one pass.
+ */
+final class MisplacedTasks {
+    private static final String DRAINED = "";
+    private static final String CONSTRAINTS = "assigned node no longer meets constraints";
+    private static final String RESOURCES = "assigned node no longer has the resources that are reserved";
+
+    private final ClusterState state;
+    private final Map<String, Map<String, String>> byNode = new HashMap<>();
+
+    MisplacedTasks(ClusterState state) {
+        this.state = state;
+    }
+
+    /**
+     * The ids of the node's tasks that have to go, each with the reason; the reason is empty if the node is drained.
+     */
+    Map<String, String> on(String nodeId) {
+        return byNode.computeIfAbsent(nodeId, this::find);
+    }
+
+    static boolean isReason(String text) {
+        return text.equals(CONSTRAINTS) || text.equals(RESOURCES);
+    }
+
+    boolean include(Task task) {
+        return on(task.getNodeId()).containsKey(task.getId());
+    }
+
+    private Map<String, String> find(String nodeId) {
+        var node = state.node(nodeId);
+        if (NodeEligibility.unreachable(node)) {
+            return Map.of();
+        }
+        var misfits = new TreeMap<String, String>();
+        switch (node.orElseThrow().getSpec().getAvailability()) {
+            case AVAILABILITY_DRAIN ->
+                state.tasksByNode(nodeId).values().stream()
+                        .filter(task -> isThere(task) && !staysWithNode(task))
+                        .forEach(task -> misfits.put(task.getId(), DRAINED));
+            case AVAILABILITY_ACTIVE -> measure(node.orElseThrow(), misfits);
+            case AVAILABILITY_PAUSE, UNRECOGNIZED -> {}
+        }
+        return misfits;
+    }
+
+    private void measure(Node node, Map<String, String> misfits) {
+        // A node that has not said what it has is not known to have too little.
+        boolean described = node.getDescription().hasResources();
+        var free = FreeResources.of(node);
+        for (var task : state.tasksByNode(node.getId()).values()) {
+            if (!isThere(task)) {
+                continue;
+            }
+            if (!staysWithNode(task) && isExcluded(task, node)) {
+                misfits.put(task.getId(), CONSTRAINTS);
+            } else if (described && !StopFirst.sharesPlace(state, task) && !fits(node, free, task)) {
+                misfits.put(task.getId(), RESOURCES);
+            }
+        }
+    }
+
+    private static boolean isThere(Task task) {
+        return SlotTasks.alive(task)
+                && !TaskStates.ended(task)
+                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED);
+    }
+
+    private boolean staysWithNode(Task task) {
+        return state.service(task.getServiceId())
+                .map(Mode::of)
+                .filter(Mode::perNode)
+                .isPresent();
+    }
+
+    private boolean isExcluded(Task task, Node node) {
+        var own = state.revision(task).getTask();
+        var service = state.service(task.getServiceId());
+        var current = service.map(found -> found.getSpec().getTask()).orElse(own);
+        return !matches(current, node) && !matches(own, node);
+    }
+
+    private static boolean matches(TaskSpec spec, Node node) {
+        return Constraints.of(spec.getPlacement().getConstraintsList()).matches(node);
+    }
+
+    private boolean fits(Node node, FreeResources free, Task task) {
+        var reserved = state.revision(task).getTask().getResources().getReservations();
+        boolean namedAreThere = task.getAssignedResourcesList().stream()
+                .filter(GenericResource::hasNamed)
+                .allMatch(node.getDescription().getResources().getGenericList()::contains);
+        if (!namedAreThere || !free.covers(reserved)) {
+            return false;
+        }
+        free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
+        free.takeGeneric(task.getAssignedResourcesList());
+        return true;
+    }
+}

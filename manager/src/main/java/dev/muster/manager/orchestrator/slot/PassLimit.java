@@ -1,0 +1,104 @@
+package dev.muster.manager.orchestrator.slot;
+
+import dev.muster.api.Service;
+import dev.muster.api.TaskState;
+import dev.muster.manager.loop.Decision;
+import dev.muster.manager.loop.Reason;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.StateBounds;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Limits how much one pass of a loop may do for all services together, because a service may ask for more tasks than a
+ * manager has memory for. The remaining work is left for the next pass. Tasks are created only while the state has room
+ * for their full later size. Mutable, one thread, one pass.
+ */
+public final class PassLimit {
+    /** A pass of this size takes some megabytes and a few hundredths of a second. */
+    private static final int MAX = 4000;
+
+    /** The memory that a task takes once it has a node, addresses and a status; until then it takes half as much. */
+    private static final long TASK_BYTES = 4096;
+
+    /** How soon a full state is checked again. */
+    private static final Duration FULL_PAUSE = Duration.ofSeconds(10);
+
+    private final ClusterState state;
+    private final Instant now;
+    private final List<Reason> reasons = new ArrayList<>();
+    private int left = MAX;
+    private long room = -1;
+    private Optional<Instant> again = Optional.empty();
+
+    public PassLimit(ClusterState state, Instant now) {
+        this.state = state;
+        this.now = now;
+    }
+
+    /**
+     * How many of a service's missing tasks may be created now. One service never gets the whole allowance, so that it
+     * does not keep the others waiting.
+     */
+    public int births(Service service, long missing) {
+        if (missing == 0) {
+            return 0;
+        }
+        if (room < 0) {
+            room = room();
+        }
+        if (room == 0) {
+            again(now.plus(FULL_PAUSE));
+            reasons.add(new Reason(
+                    ObjectKey.service(service.getId()),
+                    "tasks are missing, and the cluster's state has no room for them: scale services down, or start the"
+                            + " daemons of managers with a larger MUSTER_HEAP"));
+            return 0;
+        }
+        int births = (int) Math.min(room, share(missing));
+        room -= births;
+        return births;
+    }
+
+    /** How many changes to the service's tasks may be made now. */
+    public int changes(long wanted) {
+        return wanted == 0 ? 0 : share(wanted);
+    }
+
+    /** The decision, with an immediate wakeup if work was left over. */
+    public Decision decided(Decision decision) {
+        var whole = decision;
+        for (var reason : reasons) {
+            whole = whole.with(reason);
+        }
+        return again.map(whole::orWakeAt).orElse(whole);
+    }
+
+    private int share(long wanted) {
+        long most = Math.min(left, left / 2 + 1);
+        int share = (int) (Long.compareUnsigned(wanted, most) < 0 ? wanted : most);
+        left -= share;
+        if (share != wanted) {
+            again(now);
+        }
+        return share;
+    }
+
+    private void again(Instant at) {
+        again = again.filter(at::isAfter).or(() -> Optional.of(at));
+    }
+
+    /** How many more tasks fit into the state, allowing for the growth of those that have no node yet. */
+    private long room() {
+        long growing = 0;
+        for (var desired : List.of(TaskState.TASK_READY, TaskState.TASK_RUNNING, TaskState.TASK_COMPLETE)) {
+            growing += state.tasksIn(desired, TaskState.TASK_NEW).size();
+            growing += state.tasksIn(desired, TaskState.TASK_PENDING).size();
+        }
+        return Math.max(0, (StateBounds.room(state) - growing * TASK_BYTES / 2) / TASK_BYTES);
+    }
+}

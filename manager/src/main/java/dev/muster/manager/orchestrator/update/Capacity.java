@@ -1,0 +1,153 @@
+package dev.muster.manager.orchestrator.update;
+
+import dev.muster.api.Node;
+import dev.muster.api.PortConfig;
+import dev.muster.api.PublishMode;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.dependency.Dependencies;
+import dev.muster.manager.orchestrator.slot.Mode;
+import dev.muster.manager.orchestrator.slot.SlotTasks;
+import dev.muster.manager.orchestrator.slot.StopFirst;
+import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.FreeResources;
+import dev.muster.manager.placement.HostAccess;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.state.ClusterState;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds where another task of a service would fit. Stopping tasks count as gone, since their resources become free
+ * anyway. The scheduler does the actual placement; this class only tells whether an old task has to stop first to make
+ * room. Hands out each place once; one thread, one pass.
+ */
+final class Capacity {
+    /** Places counted on one node: about as many slots as one pass begins. */
+    private static final int MAX = 200;
+
+    private final ClusterState state;
+    private final Service service;
+    private final Constraints constraints;
+    private final List<PortConfig> hostPorts;
+    private final Iterator<Node> unseen;
+    private long places;
+
+    Capacity(ClusterState state, Service service) {
+        this.state = state;
+        this.service = service;
+        this.constraints =
+                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
+        this.hostPorts = hostPorts(service.getSpec().getEndpoint().getPortsList());
+        this.unseen = state.nodes().values().iterator();
+    }
+
+    /** Whether there is a place in addition to all tasks that are to run. If so, the place is taken. */
+    boolean takePlace() {
+        while (places == 0 && unseen.hasNext()) {
+            places = places(unseen.next(), Set.of());
+        }
+        if (places == 0) {
+            return false;
+        }
+        places--;
+        return true;
+    }
+
+    /** Whether the task's node has room for a new task while this one still runs. */
+    boolean isBeside(Task task) {
+        return places(task, Set.of()) > 0;
+    }
+
+    /** Whether the task's node has room for a new task once this one has gone. */
+    boolean isInPlaceOf(Task task) {
+        return places(task, Set.of(task.getId())) > 0;
+    }
+
+    /**
+     * Whether this task and tasks of other services on its node each hold what another's successor needs, as when two
+     * services swap their host ports. One of them then has to stop without waiting.
+     */
+    boolean isDeadlocked(Task old) {
+        var others = state.tasksByNode(old.getNodeId()).values().stream()
+                .filter(task -> StopFirst.waits(task) && !task.getServiceId().equals(old.getServiceId()))
+                .filter(task -> state.task(task.getSuccessor())
+                        .filter(next -> SlotTasks.isPlaceless(next) && !Dependencies.isWaiting(next))
+                        .isPresent())
+                .toList();
+        if (others.isEmpty() || isInPlaceOf(old)) {
+            return false;
+        }
+        var gone = others.stream().map(Task::getId).collect(Collectors.toCollection(HashSet::new));
+        gone.add(old.getId());
+        return places(old, gone) > 0
+                && others.stream().allMatch(task -> {
+                    var theirs = new Capacity(
+                            state, state.service(task.getServiceId()).orElseThrow());
+                    return !theirs.isInPlaceOf(task) && theirs.places(task, gone) > 0;
+                });
+    }
+
+    private long places(Task task, Set<String> without) {
+        return state.node(task.getNodeId()).map(node -> places(node, without)).orElse(0L);
+    }
+
+    private long places(Node node, Set<String> without) {
+        var spec = service.getSpec().getTask();
+        if (!NodeEligibility.takesTasks(node)
+                || !constraints.matches(node)
+                || !HostAccess.fits(spec, node)
+                || !Platforms.fits(spec.getPlacement().getPlatformsList(), node)) {
+            return 0;
+        }
+        var free = FreeResources.of(node);
+        Set<PortKey> taken = new HashSet<>();
+        long ofService = 0;
+        for (var task : state.tasksByNode(node.getId()).values()) {
+            if (isWanted(task) && !without.contains(task.getId()) && !StopFirst.sharesPlace(state, task)) {
+                var revision = state.revision(task);
+                var reserved = revision.getTask().getResources().getReservations();
+                free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
+                free.takeGeneric(task.getAssignedResourcesList());
+                hostPorts(revision.getEndpoint().getPortsList()).forEach(port -> taken.add(PortKey.of(port)));
+                ofService += task.getServiceId().equals(service.getId()) ? 1 : 0;
+            }
+        }
+        if (hostPorts.stream().map(PortKey::of).anyMatch(taken::contains)) {
+            return 0;
+        }
+        long most = hostPorts.isEmpty() ? MAX : 1;
+        if (spec.getPlacement().getMaxReplicas() > 0 && !Mode.of(service).perNode()) {
+            most = Math.min(most, spec.getPlacement().getMaxReplicas() - ofService);
+        }
+        long found = 0;
+        while (found < most && free.claim(spec.getResources().getReservations()).isPresent()) {
+            found++;
+        }
+        return found;
+    }
+
+    private static boolean isWanted(Task task) {
+        return SlotTasks.alive(task)
+                && !TaskStates.ended(task)
+                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED);
+    }
+
+    private static List<PortConfig> hostPorts(List<PortConfig> ports) {
+        return ports.stream()
+                .filter(port -> port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0)
+                .toList();
+    }
+
+    private record PortKey(int protocol, int number) {
+        static PortKey of(PortConfig port) {
+            return new PortKey(port.getProtocolValue(), port.getPublishedPort());
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.muster.manager.dashboard.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.Node;
+import dev.muster.http.UserRole;
+import dev.muster.manager.dashboard.view.Freshness.Contact;
+import dev.muster.manager.dashboard.view.Freshness.Door;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.usage.UsageView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The notice above the pages when managers fail. */
+class FreshnessTest {
+    private static final String OUTAGE = "2 of 3 managers do not answer: b, c. Bring 1 of them back";
+    private static final Instant SINCE = Simulation.START;
+
+    private final Simulation cluster = new Simulation(1);
+
+    FreshnessTest() {
+        for (String name : new String[] {"a", "b", "c"}) {
+            var node = Node.newBuilder().setId(name);
+            node.getManagerStatusBuilder().setAddress(name + ":2377");
+            node.getManagerStatusBuilder().setRaftMemberId("m-" + name);
+            node.getDescriptionBuilder()
+                    .setHostname("host-" + name)
+                    .setDashboard(name.equals("c") ? "" : name + ":9377");
+            cluster.put(node.build());
+        }
+    }
+
+    private Freshness standing(int secondsWithoutLeader, int answering, String outage) {
+        var contact =
+                new Contact("a", Optional.of(SINCE), answering, outage.isEmpty() ? 0 : 3, Set.of("m-b", "m-c"), outage);
+        return Freshness.of(cluster.state(), contact, SINCE.plus(Duration.ofSeconds(secondsWithoutLeader)));
+    }
+
+    @Test
+    void withALeaderThereIsNothingToSayAndTheOthersAreKnown() {
+        assertThat(Freshness.of(cluster.state(), Contact.led("a"), SINCE))
+                .satisfies(well -> assertThat(well.sentence()).isEmpty())
+                .satisfies(well -> assertThat(well.closed()).isFalse())
+                .satisfies(well -> assertThat(well.others()).containsExactly(new Door("host-b", "https://b:9377")));
+    }
+
+    @Test
+    void aChangeOfLeaderIsToldWhenItTakesLong() {
+        assertThat(standing(1, 0, "").sentence()).isEmpty();
+        assertThat(standing(2, 0, ""))
+                .satisfies(electing -> assertThat(electing.sentence()).isEqualTo("The managers are electing a leader."))
+                .satisfies(electing -> assertThat(electing.closed()).isFalse());
+    }
+
+    @Test
+    void aManagerThatIsCutOffSendsPeopleToTheOthers() {
+        Freshness cutOff = standing(60, 1, OUTAGE);
+        assertThat(cutOff.sentence())
+                .isEqualTo("This manager hears no other one since 00:00:00 UTC. What you see is from then.");
+        assertThat(cutOff.more())
+                .startsWith("Look at the other managers first.")
+                .contains(OUTAGE);
+        assertThat(cutOff.closed()).isTrue();
+        assertThat(cutOff.others()).hasSize(1);
+    }
+
+    @Test
+    void withoutAMajorityItSaysHowManyAnswerAndWhatToDo() {
+        Freshness minority = standing(60, 2, OUTAGE);
+        assertThat(minority.sentence())
+                .isEqualTo("Only 2 of 3 managers answer, since 00:00:00 UTC. Nothing can be changed.");
+        assertThat(minority.more()).isEqualTo(OUTAGE + ".");
+        assertThat(minority.closed()).isTrue();
+    }
+
+    @Test
+    void aManagerThatIsNotLetInYetSaysSo() {
+        assertThat(standing(60, 0, "the others have not let it in").sentence()).contains("no part in decisions yet");
+    }
+
+    @Test
+    void withoutAMajorityNoPageClaimsToKnowThePresent() {
+        Freshness cutOff = standing(60, 1, OUTAGE);
+        var moment = PageModel.of(cluster.state(), UsageView.NOTHING, SINCE.plusSeconds(60));
+        HealthView health = HealthView.of(moment, cutOff);
+        assertThat(health.managers())
+                .extracting(manager -> manager.name() + " " + manager.says())
+                .containsExactlyInAnyOrder(
+                        "host-a answers, without a leader", "host-b does not answer", "host-c does not answer");
+        var healthy = new Summary(Mark.OK, "web is healthy.", "", "web");
+        for (String page : new String[] {"", "health"}) {
+            assertThat(Frame.of(moment, page, "a", UserRole.VIEWER, healthy, cutOff)
+                            .say()
+                            .sentence())
+                    .isEqualTo("1 of 3 managers answers.");
+        }
+        Frame service = Frame.of(moment, "services", "a", UserRole.VIEWER, healthy, cutOff);
+        assertThat(service.say().sentence()).isEqualTo("As of 00:00:00: web is healthy.");
+        assertThat(service.now().at()).isEqualTo(SINCE);
+    }
+}

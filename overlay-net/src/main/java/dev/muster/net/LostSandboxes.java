@@ -1,0 +1,33 @@
+package dev.muster.net;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Sandboxes that have permanently lost their network. Each loss is kept until a listener has been told. Thread-safe.
+ */
+final class LostSandboxes {
+    static final String GONE = "its network is gone: files or mounts below the run directory have been removed";
+
+    private final Map<String, String> untold = new TreeMap<>();
+    private Optional<BiConsumer<String, String>> listener = Optional.empty();
+
+    synchronized void add(String id, String why) {
+        untold.put(id, why);
+        tell();
+    }
+
+    synchronized void hear(BiConsumer<String, String> next) {
+        listener = Optional.of(next);
+        tell();
+    }
+
+    private void tell() {
+        listener.ifPresent(hearer -> {
+            untold.forEach(hearer);
+            untold.clear();
+        });
+    }
+}

@@ -1,0 +1,81 @@
+package dev.muster.net.link;
+
+import static dev.muster.net.link.NetlinkRequest.Family.INET6;
+import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
+import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
+
+import dev.muster.net.plan.DerivedIpv6;
+import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Mac;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Requests about the IPv6 twins of our addresses. Each is idempotent. */
+final class DerivedIpv6Requests {
+    private static final int RTM_NEWRULE = 32;
+    private static final int FR_ACT_TO_TBL = 1;
+    private static final int FRA_SRC = 2;
+    private static final int FRA_PRIORITY = 6;
+    private static final int FRA_SPORT_RANGE = 23;
+
+    private DerivedIpv6Requests() {}
+
+    static NetlinkRequest address(int index, InterfaceAddress address) {
+        return Ipv6Requests.address(index, twin(address.address()), DerivedIpv6.PREFIX_BITS + address.prefixLength());
+    }
+
+    /** Whether any link has an IPv6 address that clients could call. */
+    static boolean anyGlobalAddress(NetlinkSocket socket) {
+        return Ipv6Requests.globalAddresses(socket).stream()
+                .anyMatch(address -> DerivedIpv6.of(address).isEmpty());
+    }
+
+    static NetlinkRequest neighbour(int index, Ipv4 address) {
+        return Ipv6Requests.neighbour(index, twin(address), new Mac(address));
+    }
+
+    static NetlinkRequest removeNeighbour(int index, Ipv4 address) {
+        return Ipv6Requests.removeNeighbour(index, twin(address));
+    }
+
+    static Set<Ipv4> neighbours(NetlinkSocket socket, int index) {
+        return Ipv6Requests.neighbours(socket, index).stream()
+                .flatMap(address -> DerivedIpv6.of(address).stream())
+                .map(DerivedIpv6::address)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * A route for sockets that have a port. A TCP client has none yet when it looks for its route, so a container's own calls over IPv6
+     * still fail immediately.
+     */
+    static List<NetlinkRequest> wayBack(int index, Ipv4 own, Ipv4 gateway, int table) {
+        var anyPort = ByteBuffer.allocate(4)
+                .order(ByteOrder.nativeOrder())
+                .putShort((short) 1)
+                .putShort((short) 65_534);
+        return List.of(
+                neighbour(index, gateway),
+                Ipv6Requests.defaultRoute(index, twin(gateway), table),
+                rule(table)
+                        .sourceLength(128)
+                        .attribute(FRA_SRC, twin(own))
+                        .attribute(FRA_SPORT_RANGE, anyPort.array()));
+    }
+
+    private static NetlinkRequest rule(int table) {
+        return new NetlinkRequest("route IPv6 replies by table " + table, RTM_NEWRULE, NLM_F_CREATE | NLM_F_EXCL)
+                .route(0, table, 0, 0, FR_ACT_TO_TBL)
+                .family(INET6)
+                .attribute(FRA_PRIORITY, table)
+                .tolerating(Errno.EEXIST);
+    }
+
+    private static byte[] twin(Ipv4 address) {
+        return new DerivedIpv6(address).octets();
+    }
+}

@@ -1,0 +1,56 @@
+package dev.muster.worker.agent;
+
+import dev.muster.api.ContainerRequest;
+import dev.muster.api.ExecEnd;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOutput;
+import dev.muster.http.Handler;
+import dev.muster.http.HttpProtocol;
+import dev.muster.rpc.Conversation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Handles the container requests that managers forward to this node. Any thread. */
+final class RelayedRequests {
+    private static final System.Logger LOG = System.getLogger(RelayedRequests.class.getName());
+
+    /** The keep-alive interval. Only by sending can each hop notice that the next hop has disconnected. */
+    private static final Duration PULSE = Duration.ofSeconds(2);
+
+    private final HttpProtocol protocol;
+
+    RelayedRequests(Handler containers) {
+        this.protocol = new HttpProtocol(containers, Runnable::run);
+    }
+
+    /** Returns when the response is complete. */
+    ExecEnd answer(ContainerRequest request, Conversation<ExecOutput, ExecInput> manager) {
+        var exchange = new RelayedExchange(request, manager);
+        var over = new CountDownLatch(1);
+        Thread.ofVirtual().name("request-pulse").start(() -> pulse(manager, over, exchange));
+        try {
+            boolean whole = protocol.serve(exchange);
+            return ExecEnd.newBuilder().setExitCode(whole ? 0 : 1).build();
+        } finally {
+            over.countDown();
+            // Clear an interrupt that was meant for this response, so that it does not affect later work.
+            var _ = Thread.interrupted();
+        }
+    }
+
+    private static void pulse(
+            Conversation<ExecOutput, ExecInput> manager, CountDownLatch over, RelayedExchange exchange) {
+        try {
+            while (!over.await(PULSE.toNanos(), TimeUnit.NANOSECONDS)) {
+                manager.send(ExecOutput.getDefaultInstance());
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the client no longer waits for an answer: {0}", e.getMessage());
+            exchange.gone();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.muster.worker.task;
+
+import dev.muster.api.AttachContainersResponse.Answer;
+import dev.muster.api.ContainerAttachment;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * The overlay attachments that stand-alone containers need. After each change, the session sends all of them to a
+ * manager, so that no address stays allocated if a message or this process is lost. Thread-safe.
+ */
+public final class RequiredAttachments {
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+
+    /** The requests, oldest first, each with the manager's answer. */
+    private final Map<ContainerAttachment, Optional<Answer>> wishes = new LinkedHashMap<>();
+
+    private long version;
+    private volatile String obstacle = "this node is not in a swarm, or cannot reach a manager";
+
+    /** Sets all attachments that a container's run needs from now on. */
+    public void set(String run, List<ContainerAttachment> wanted) {
+        change(() -> {
+            boolean fewer = wishes.keySet().removeIf(wish -> wish.getRun().equals(run) && !wanted.contains(wish));
+            int before = wishes.size();
+            wanted.forEach(wish -> wishes.putIfAbsent(wish, Optional.empty()));
+            return fewer || wishes.size() > before;
+        });
+    }
+
+    private void change(BooleanSupplier change) {
+        lock.lock();
+        try {
+            version += change.getAsBoolean() ? 1 : 0;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Requests an attachment, and waits until a manager has granted it. */
+    Answer ask(ContainerAttachment wish, Duration patience) throws InterruptedException {
+        change(() -> wishes.putIfAbsent(wish, Optional.empty()) == null);
+        lock.lockInterruptibly();
+        try {
+            for (long left = patience.toNanos(); left > 0; left = changed.awaitNanos(left)) {
+                var answer = wishes.getOrDefault(wish, Optional.empty());
+                if (answer.isPresent()) {
+                    var refusal = answer.get().getRefusal();
+                    return answer.filter(_ -> refusal.isEmpty()).orElseThrow(() -> TaskFailure.fatal(refusal));
+                }
+            }
+            throw TaskFailure.temporary(
+                    "could not attach to network " + wish.getPlace().getNetworkId() + ": " + obstacle);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Keeps a manager informed until the thread is interrupted.
+     *
+     * @param managerHasSome whether the manager stores attachments of this node, perhaps for containers that have ended
+     */
+    public void tell(boolean managerHasSome, Function<List<ContainerAttachment>, List<Answer>> manager)
+            throws InterruptedException {
+        long told = managerHasSome ? -1 : 0;
+        while (true) {
+            var news = after(told);
+            try {
+                var answers = manager.apply(news.wanted());
+                change(() -> {
+                    for (int i = 0; i < answers.size(); i++) {
+                        wishes.replace(news.wanted().get(i), Optional.of(answers.get(i)));
+                    }
+                    return false;
+                });
+                told = news.version();
+            } catch (RuntimeException e) {
+                // Do not end the session: tasks must keep working with a manager of an earlier version.
+                obstacle = String.valueOf(e.getMessage());
+                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            }
+        }
+    }
+
+    private record News(long version, List<ContainerAttachment> wanted) {}
+
+    private News after(long told) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            while (version == told) {
+                changed.await();
+            }
+            return new News(version, List.copyOf(wishes.keySet()));
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,393 @@
+package dev.muster.worker.task;
+
+import dev.muster.api.PortConfig;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskStatus;
+import dev.muster.worker.health.HealthState;
+import dev.muster.worker.runtime.ContainerExit;
+import dev.muster.worker.task.TaskSituation.Container;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All state of one task, under one lock: the desired state, the controller's progress and the container's state. A
+ * change from outside wakes the controller's thread, or interrupts its current step if that is allowed.
+ */
+final class TaskProgress {
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+    private AssignedTask assigned;
+    private TaskStatus status;
+    private long changes;
+    private boolean withdrawn;
+    private boolean erasing;
+    private boolean closed;
+    private boolean stopping;
+    private Optional<String> unhealthy = Optional.empty();
+    private boolean released;
+    private Container container = Container.ABSENT;
+    private HealthState.Phase health = HealthState.Phase.HEALTHY;
+    private Optional<ContainerExit> exit = Optional.empty();
+    /** Why the container has to end, though managers want it to run. */
+    private Optional<String> reason = Optional.empty();
+
+    private final AtomicReference<StatusNotes> remarks = new AtomicReference<>(StatusNotes.NONE);
+    private StopOrder stop = StopOrder.USUAL;
+
+    /** The controller's thread while a change of plan may interrupt it; in the next field, while only closing may. */
+    @Nullable
+    private Thread planBound;
+
+    @Nullable
+    private Thread closeBound;
+
+    TaskProgress(AssignedTask assigned, TaskStatus status) {
+        this.assigned = assigned;
+        this.status = status;
+    }
+
+    /** A part of a step. */
+    @FunctionalInterface
+    interface Section {
+        void run() throws InterruptedException;
+    }
+
+    /** Takes a newer assignment. False if the task is being erased; it must then be created again afterwards. */
+    boolean assign(AssignedTask next) {
+        lock.lock();
+        try {
+            if (erasing) {
+                return false;
+            }
+            assigned = next;
+            withdrawn = false;
+            woken();
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The task's object was deleted. */
+    void withdraw() {
+        update(() -> withdrawn = true);
+    }
+
+    void close() {
+        lock.lock();
+        try {
+            closed = true;
+            if (closeBound != null) {
+                closeBound.interrupt();
+            }
+            woken();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The container has ended, or is gone. */
+    void ended(Optional<ContainerExit> how) {
+        update(() -> {
+            container = how.isPresent() ? Container.ENDED : Container.ABSENT;
+            exit = how.or(() -> exit);
+        });
+    }
+
+    /**
+     * Fails the task. Ignored before the container exists, because a new one gets all its resources afresh.
+     *
+     * @param how how to stop the container
+     */
+    void fail(String why, StopOrder how) {
+        update(() -> {
+            if (!TaskStates.before(status.getState(), TaskState.TASK_READY)) {
+                reason = Optional.of(why);
+                stop = how;
+            }
+        });
+    }
+
+    StopOrder stop() {
+        lock.lock();
+        try {
+            return stop;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    Optional<String> reason() {
+        lock.lock();
+        try {
+            return reason;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void remark(UnaryOperator<StatusNotes> change) {
+        if (!change.apply(remarks()).equals(remarks())) {
+            update(() -> remarks.updateAndGet(change));
+        }
+    }
+
+    StatusNotes remarks() {
+        return remarks.get();
+    }
+
+    void healthChanged(HealthState.Phase phase) {
+        update(() -> health = phase);
+    }
+
+    /** Records what an earlier process left. If the container had to stop and has ended, it was probably stopped. */
+    void found(Container now, Optional<ContainerExit> how) {
+        update(() -> {
+            container = HeldPorts.adopted(now, assigned, status);
+            exit = how;
+            stopping |= now == Container.ENDED && !TaskStates.before(situation().desired(), TaskState.TASK_SHUTDOWN);
+        });
+    }
+
+    /** The hostname is reported before the start, so that it resolves while the container is not healthy yet. */
+    void created(String containerId, String hostname, List<PortConfig> hostPorts, boolean trial) {
+        update(() -> {
+            container = trial ? Container.TRIAL : Container.CREATED;
+            status = status.toBuilder()
+                    .clearHostPorts()
+                    .addAllHostPorts(hostPorts)
+                    .setContainer(status.getContainer().toBuilder()
+                            .setContainerId(containerId)
+                            .setHostname(hostname))
+                    .build();
+        });
+    }
+
+    void started(String containerId, String hostname, int pid) {
+        update(() -> {
+            container = Container.RUNNING;
+            status = status.toBuilder()
+                    .setContainer(status.getContainer().toBuilder()
+                            .setContainerId(containerId)
+                            .setHostname(hostname)
+                            .setPid(pid))
+                    .build();
+        });
+    }
+
+    void stopping() {
+        update(() -> stopping = true);
+    }
+
+    /** The container is being stopped because it is unhealthy. */
+    void unhealthy(String why) {
+        update(() -> unhealthy = Optional.of(why));
+    }
+
+    void released() {
+        update(() -> {
+            container = Container.ABSENT;
+            released = true;
+        });
+    }
+
+    void moved(TaskStatus next) {
+        update(() -> status = next);
+    }
+
+    private void update(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
+            woken();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void woken() {
+        changes++;
+        if (planBound != null && (closed || !stillPreparing())) {
+            planBound.interrupt();
+        }
+        changed.signalAll();
+    }
+
+    private boolean stillPreparing() {
+        return TaskPlan.decide(situation()) instanceof TaskStep.Prepare;
+    }
+
+    /** Blocks until there is something to do; empty when closed. */
+    Optional<TaskStep> next() throws InterruptedException {
+        lock.lock();
+        try {
+            while (!closed) {
+                var step = TaskPlan.decide(situation());
+                if (!(step instanceof TaskStep.Await)) {
+                    erasing = step instanceof TaskStep.Erase;
+                    return Optional.of(step);
+                }
+                if (!remarks().addTo(status).equals(status)) {
+                    return Optional.of(new TaskStep.Remark());
+                }
+                changed.await();
+            }
+            return Optional.empty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Runs a part of the preparation that a change of plan interrupts.
+     *
+     * @return false if the plan has changed, so the result no longer matters
+     */
+    boolean whilePreparing(Section section) throws InterruptedException {
+        lock.lock();
+        try {
+            if (closed || !stillPreparing()) {
+                return false;
+            }
+            planBound = Thread.currentThread();
+        } finally {
+            lock.unlock();
+        }
+        RuntimeException failure = null;
+        boolean interrupted = false;
+        try {
+            section.run();
+        } catch (InterruptedException e) {
+            interrupted = true;
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+        lock.lock();
+        try {
+            planBound = null;
+            interrupted |= Thread.interrupted();
+            if (interrupted || closed || !stillPreparing()) {
+                return false;
+            }
+        } finally {
+            lock.unlock();
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return true;
+    }
+
+    /** Runs a section that only closing interrupts. */
+    void untilClosed(Section section) throws InterruptedException {
+        lock.lock();
+        try {
+            if (closed) {
+                throw new InterruptedException();
+            }
+            closeBound = Thread.currentThread();
+        } finally {
+            lock.unlock();
+        }
+        try {
+            section.run();
+        } finally {
+            lock.lock();
+            try {
+                closeBound = null;
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    /** Waits, but returns early when anything changes. */
+    void pause(Duration atMost) throws InterruptedException {
+        lock.lock();
+        try {
+            long left = atMost.toNanos();
+            long before = changes;
+            while (!closed && changes == before && left > 0) {
+                left = changed.awaitNanos(left);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private TaskSituation situation() {
+        boolean endedForManagers =
+                TaskStates.terminal(assigned.task().getStatus().getState());
+        return new TaskSituation(
+                status.getState(),
+                endedForManagers ? TaskState.TASK_SHUTDOWN : assigned.task().getDesiredState(),
+                withdrawn,
+                assigned.missing().isEmpty(),
+                container,
+                reason.isPresent() ? HealthState.Phase.UNHEALTHY : health,
+                stopping,
+                released);
+    }
+
+    AssignedTask assigned() {
+        lock.lock();
+        try {
+            return assigned;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    TaskStatus status() {
+        lock.lock();
+        try {
+            return status;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    Container container() {
+        lock.lock();
+        try {
+            return container;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    Optional<ContainerExit> exit() {
+        lock.lock();
+        try {
+            return exit;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The reason, if the container was stopped as unhealthy. */
+    Optional<String> unhealthy() {
+        lock.lock();
+        try {
+            return unhealthy;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean closed() {
+        lock.lock();
+        try {
+            return closed;
+        } finally {
+            lock.unlock();
+        }
+    }
+}

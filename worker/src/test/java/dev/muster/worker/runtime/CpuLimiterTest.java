@@ -1,0 +1,55 @@
+package dev.muster.worker.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(20)
+class CpuLimiterTest {
+    private final AtomicLong now = new AtomicLong(7_000_000_000L);
+    private final CpuLimiter turnstile = new CpuLimiter(2, Duration.ofSeconds(10), now::get);
+
+    private Thread another() {
+        return Thread.ofVirtual().start(() -> {
+            try (var _ = turnstile.enter()) {
+                Thread.onSpinWait();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+    }
+
+    @Test
+    void aStepWaitsUntilAnotherEnds() throws InterruptedException {
+        var first = turnstile.enter();
+        try (var _ = turnstile.enter()) {
+            var third = another();
+            while (third.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+
+            first.leave();
+            third.join();
+            first.leave();
+
+            assertThat(third.isAlive()).isFalse();
+        }
+    }
+
+    @Test
+    void aHangingStepBlocksNoOther() throws InterruptedException {
+        try (var _ = turnstile.enter();
+                var _ = turnstile.enter()) {
+            now.addAndGet(Duration.ofSeconds(10).toNanos());
+
+            another().join();
+            try (var _ = turnstile.enter();
+                    var last = turnstile.enter()) {
+                assertThat(last).isNotNull();
+            }
+        }
+    }
+}

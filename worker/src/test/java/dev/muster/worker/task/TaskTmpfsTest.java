@@ -1,0 +1,227 @@
+package dev.muster.worker.task;
+
+import static dev.muster.api.TaskState.TASK_REJECTED;
+import static dev.muster.api.TaskState.TASK_RUNNING;
+import static dev.muster.api.TaskState.TASK_SHUTDOWN;
+import static dev.muster.worker.task.TaskLab.await;
+import static dev.muster.worker.task.TaskLab.container;
+import static dev.muster.worker.task.TaskLab.desired;
+import static dev.muster.worker.task.TaskLab.id;
+import static dev.muster.worker.task.TaskLab.task;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.muster.api.Mount;
+import dev.muster.api.VolumeOptions;
+import dev.muster.worker.mount.HeldPath;
+import dev.muster.worker.mount.Mounts;
+import dev.muster.worker.runtime.ContainerMount;
+import dev.muster.worker.runtime.ContainerPlan;
+import dev.muster.worker.volume.VolumeFiller;
+import dev.muster.worker.volume.VolumeRequest;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The files and directories below {@code /run} that tasks' containers get. */
+class TaskTmpfsTest {
+    private static final Path FUSE = Path.of("/dev/fuse");
+
+    @TempDir
+    Path directory;
+
+    private TaskLab lab;
+    private TaskLab.Reports reports;
+    private TaskControllers roster;
+
+    @BeforeEach
+    void open() {
+        lab = new TaskLab(directory).withNetworks();
+        reports = new TaskLab.Reports();
+        roster = new TaskControllers(lab.services, reports);
+    }
+
+    @AfterEach
+    void close() {
+        roster.close();
+        lab.close();
+    }
+
+    private ContainerPlan prepared(AssignedTask task) {
+        roster.assign(task);
+        await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
+        return lab.runtime.plan(TaskNames.containerId(id(1)));
+    }
+
+    private static ContainerMount.Bind bind(ContainerPlan plan, String target) {
+        return plan.mounts().stream()
+                .filter(mount -> mount.target().equals(target))
+                .map(ContainerMount.Bind.class::cast)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(target + " is not in " + plan.mounts()));
+    }
+
+    /** They are writable, as with Docker, and would otherwise fill the host's own memory. */
+    @Test
+    void networkFilesHaveASizeLimit() throws Exception {
+        var task = task(1, TASK_RUNNING, container().build());
+
+        var hosts = bind(prepared(task), "/etc/hosts");
+
+        assertThat(hosts.readOnly()).isFalse();
+        assertThat(Files.getFileStore(hosts.source()).getTotalSpace()).isBetween(1L << 20, 2L << 20);
+        roster.assign(desired(task, TASK_SHUTDOWN));
+        await("freed", () -> !Files.exists(hosts.source().getParent()));
+    }
+
+    @Test
+    void aReadOnlyRootHasReadOnlyNetworkFilesAndOwnOnesStay() {
+        var spec = container()
+                .setReadOnly(true)
+                .addMounts(Mount.newBuilder()
+                        .setType(Mount.Type.BIND)
+                        .setSource("/etc/passwd")
+                        .setTarget("/etc/../etc/hosts"))
+                .build();
+
+        var plan = prepared(task(1, TASK_RUNNING, spec));
+
+        assertThat(bind(plan, "/etc/hostname").readOnly()).isTrue();
+        assertThat(bind(plan, "/etc/resolv.conf").readOnly()).isTrue();
+        assertThat(plan.mounts()).hasSize(3);
+    }
+
+    /** As the first releases have left them. */
+    @Test
+    void plainFilesOfAnEarlierVersionGoToo() throws IOException {
+        var old = Files.createDirectories(directory.resolve("run/tasks").resolve(id(1)));
+        Files.writeString(old.resolve("hosts"), "127.0.0.1 localhost");
+
+        lab.directories.memory().free(id(1));
+
+        assertThat(old).doesNotExist();
+    }
+
+    /** A volume with a directory, a file, and links that lead to them or out of it. */
+    private Path volume() throws IOException {
+        var content = lab.volumes
+                .use("test", new VolumeRequest("data", "", Map.of(), Map.of(), false), VolumeFiller.none())
+                .mountpoint();
+        Files.createDirectories(content.resolve("app/one"));
+        Files.writeString(content.resolve("app/one/file"), "content");
+        Files.createSymbolicLink(content.resolve("current"), Path.of("app/one"));
+        Files.createSymbolicLink(content.resolve("out"), Path.of("/etc"));
+        Files.createSymbolicLink(content.resolve("app/up"), Path.of("../../.."));
+        return content;
+    }
+
+    private static AssignedTask withSubpath(String subpath) {
+        return task(
+                1,
+                TASK_RUNNING,
+                container()
+                        .addMounts(Mount.newBuilder()
+                                .setType(Mount.Type.VOLUME)
+                                .setSource("data")
+                                .setTarget("/x")
+                                .setVolume(VolumeOptions.newBuilder().setSubpath(subpath)))
+                        .build());
+    }
+
+    @Test
+    void aPartOfAVolumeStaysTheSameWhateverItsNameBecomes() throws IOException {
+        var content = volume();
+        var task = withSubpath("current");
+
+        var source = bind(prepared(task), "/x").source();
+
+        Files.delete(content.resolve("current"));
+        Files.createSymbolicLink(content.resolve("current"), Path.of("/etc"));
+        assertThat(source.resolve("file")).hasContent("content");
+        roster.assign(desired(task, TASK_SHUTDOWN));
+        await("freed", () -> !Files.exists(source));
+        assertThat(content.resolve("app/one/file")).as("the volume's own").hasContent("content");
+    }
+
+    /** A file server may answer only after its task was given up. */
+    @Test
+    void aPartThatIsFoundTooLateLeavesNothing() throws IOException {
+        var content = volume();
+        var memory = lab.directories.memory();
+        try (var found = HeldPath.beneath(content, "app/one").orElseThrow()) {
+            var first = memory.hold(id(1), found);
+            var second = memory.hold(id(1), found);
+            memory.letGo(first);
+            assertThat(second.resolve("file")).as("another attempt's").hasContent("content");
+            memory.letGo(second);
+        }
+        assertThat(directory.resolve("run/tasks").resolve(id(1))).doesNotExist();
+        assertThat(content.resolve("app/one/file")).hasContent("content");
+    }
+
+    @Test
+    void aPartMayBeAFile() throws IOException {
+        volume();
+
+        assertThat(bind(prepared(withSubpath("app/one/file")), "/x").source()).hasContent("content");
+    }
+
+    /** A file system whose server never answers, as one on a network that is gone: until the file is closed. */
+    private static void mountDeadServer(RandomAccessFile server, Path place) throws IOException {
+        try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (var descriptor : descriptors) {
+                if (Files.exists(descriptor) && Files.isSameFile(descriptor, FUSE)) {
+                    var options = "fd=" + descriptor.getFileName() + ",rootmode=40000,user_id=0,group_id=0";
+                    Mounts.mount("server", place, "fuse", 0, options);
+                    return;
+                }
+            }
+        }
+        throw new AssertionError(server + " is not open");
+    }
+
+    @Test
+    void aFileServerThatIsGoneDoesNotKeepATaskFromGoing() throws Exception {
+        assumeTrue(Files.isWritable(FUSE), "needs root and FUSE");
+        var held = Files.createDirectories(
+                directory.resolve("run/tasks").resolve(id(1)).resolve("held-0"));
+        var freed = new CountDownLatch(1);
+        try (var server = new RandomAccessFile(FUSE.toFile(), "rw")) {
+            mountDeadServer(server, held);
+            Thread.ofPlatform().daemon().start(() -> {
+                lab.directories.memory().free(id(1));
+                freed.countDown();
+            });
+            assertThat(freed.await(10, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            Mounts.unmount(held);
+        }
+        assertThat(held.getParent()).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        out         | cannot use subpath out of volume data: 'out' leads out of
+        app/up      | cannot use subpath app/up of volume data: 'app/up' leads out of
+        ../../other | cannot use subpath ../../other of volume data: '../../other' leads out of
+        missing     | there is no subpath missing of volume data
+        """)
+    void aPartIsNeverOutsideItsVolume(String subpath, String error) throws IOException {
+        volume();
+
+        roster.assign(withSubpath(subpath));
+
+        await("rejected, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_REJECTED);
+        assertThat(reports.last(id(1)).getErr()).startsWith(error);
+    }
+}
