@@ -73,7 +73,12 @@
             <!-- Our own modules. -->
             <dependency>
                 <groupId>dev.muster</groupId>
-                <artifactId>muster-proto</artifactId>
+                <artifactId>muster-api</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
+                <artifactId>muster-transport</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -133,6 +138,11 @@
             <dependency>
                 <groupId>org.bouncycastle</groupId>
                 <artifactId>bcpkix-jdk18on</artifactId>
+                <version>${bouncycastle.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.bouncycastle</groupId>
+                <artifactId>bcprov-jdk18on</artifactId>
                 <version>${bouncycastle.version}</version>
             </dependency>
             <!-- Docker's JSON and OCI specs (databind), YAML with positions (dataformat-yaml, SnakeYAML below it). -->
@@ -325,11 +335,23 @@
                     </configuration>
                 </plugin>
                 <plugin>
-                    <!-- Generates the messages and gRPC stubs from src/main/proto; only the proto module uses it.
+                    <!-- Generates the messages and gRPC stubs from src/main/proto.
                          The last line of releases that runs on Maven 3.8: 4.x and 5.x ask for 3.9.6. -->
                     <groupId>io.github.ascopes</groupId>
                     <artifactId>protobuf-maven-plugin</artifactId>
                     <version>3.10.3</version>
+                    <configuration>
+                        <protocVersion>${protobuf.version}</protocVersion>
+                        <!-- A module that uses these messages does not generate them again. -->
+                        <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <goals>
+                                <goal>generate</goal>
+                            </goals>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <!-- Generates Java from the dashboard's templates; only the manager uses it. -->

@@ -17,7 +17,7 @@
     <dependencies>
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-proto</artifactId>
+            <artifactId>muster-transport</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -18,7 +18,7 @@
         <!-- The object model, and the channels. -->
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-proto</artifactId>
+            <artifactId>muster-transport</artifactId>
         </dependency>
         <!-- Stack deploys are checked and expanded on the manager too. -->
         <dependency>
@@ -54,6 +54,11 @@
         <dependency>
             <groupId>com.nimbusds</groupId>
             <artifactId>nimbus-jose-jwt</artifactId>
+        </dependency>
+        <!-- Searches in logs. -->
+        <dependency>
+            <groupId>com.google.re2j</groupId>
+            <artifactId>re2j</artifactId>
         </dependency>
     </dependencies>
 

@@ -18,7 +18,12 @@
         <!-- Networks, endpoints and their tables. -->
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-proto</artifactId>
+            <artifactId>muster-api</artifactId>
+        </dependency>
+        <!-- The keys of WireGuard's links. -->
+        <dependency>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcprov-jdk18on</artifactId>
         </dependency>
     </dependencies>
 </project>

@@ -18,7 +18,7 @@
         <!-- The specs that this module produces. -->
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-proto</artifactId>
+            <artifactId>muster-api</artifactId>
         </dependency>
         <!-- YAML with positions; brings in SnakeYAML, whose node tree this module reads. -->
         <dependency>

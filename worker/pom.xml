@@ -18,7 +18,7 @@
         <!-- Assignments and status, and the channels. -->
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-proto</artifactId>
+            <artifactId>muster-transport</artifactId>
         </dependency>
         <!-- The networks of the worker's tasks. -->
         <dependency>
@@ -35,5 +35,31 @@
             <groupId>com.fasterxml.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-toml</artifactId>
         </dependency>
+        <!-- Searches in logs. -->
+        <dependency>
+            <groupId>com.google.re2j</groupId>
+            <artifactId>re2j</artifactId>
+        </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>io.github.ascopes</groupId>
+                <artifactId>protobuf-maven-plugin</artifactId>
+                <!-- The part of containerd's API that the worker calls. -->
+                <configuration>
+                    <binaryMavenPlugins>
+                        <binaryMavenPlugin>
+                            <groupId>io.grpc</groupId>
+                            <artifactId>protoc-gen-grpc-java</artifactId>
+                            <version>${protoc-gen-grpc-java.version}</version>
+                            <!-- No @Generated: it would need an annotation library at compile time. -->
+                            <options>@generated=omit</options>
+                        </binaryMavenPlugin>
+                    </binaryMavenPlugins>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -43,6 +43,8 @@ build_with() {
     local tree started commit time
     tree=$(source_tree)
     mkdir -p "$tree/deploy/target"
+    # Maven only adds jars there, and one of a module that has been renamed would hide current classes.
+    rm -f "$tree"/deploy/{cli,node}/target/lib/muster-*.jar
     started=$(mktemp)
     commit=$(git -C "$tree" rev-parse --short HEAD 2>/dev/null || printf unknown)
     # The same commit gives the same jars, whenever it is built.

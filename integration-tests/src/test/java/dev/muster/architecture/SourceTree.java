@@ -15,7 +15,8 @@ import javax.tools.ToolProvider;
 /** The repository's own Java sources, parsed by the compiler's parser. */
 final class SourceTree {
     private static final List<String> MODULES = List.of(
-            "proto",
+            "proto/api",
+            "proto/transport",
             "stack-spec",
             "overlay-net",
             "manager",

@@ -153,7 +153,7 @@ class HttpDialerTest {
     }
 
     private List<String> get(String hosts, String... urls) throws IOException {
-        var arguments = new ArrayList<>(Files.readAllLines(Path.of("../deploy/bin/musterd")).stream()
+        var arguments = new ArrayList<>(Files.readAllLines(Path.of("../../deploy/bin/musterd")).stream()
                 .map(String::strip)
                 .filter(line -> line.startsWith("-Dj"))
                 .toList());
