@@ -93,7 +93,18 @@
             </dependency>
             <dependency>
                 <groupId>dev.muster</groupId>
-                <artifactId>muster-manager</artifactId>
+                <artifactId>muster-manager-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
+                <artifactId>muster-manager-core</artifactId>
+                <version>${project.version}</version>
+                <type>test-jar</type>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
+                <artifactId>muster-dashboard</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -308,6 +319,19 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.5.1</version>
+                    <executions>
+                        <execution>
+                            <!-- A module's test classes, for the tests of others. Empty if tests are not compiled: Maven asks for it anyway. -->
+                            <id>fixtures</id>
+                            <goals>
+                                <goal>test-jar</goal>
+                            </goals>
+                            <phase>none</phase>
+                            <configuration>
+                                <skip>false</skip>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -354,7 +378,7 @@
                     </executions>
                 </plugin>
                 <plugin>
-                    <!-- Generates Java from the dashboard's templates; only the manager uses it. -->
+                    <!-- Generates Java from the dashboard's templates; only the dashboard uses it. -->
                     <groupId>gg.jte</groupId>
                     <artifactId>jte-maven-plugin</artifactId>
                     <version>${jte.version}</version>

@@ -133,7 +133,7 @@ bench_raft() {
     scratch=$(mktemp -d "$dir/raft.XXXX")
     step "log: writers"
     "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
-        -cp "$tree/manager/target/test-classes:$(cat "$classpath")" \
+        -cp "$tree/manager/core/target/test-classes:$(cat "$classpath")" \
         dev.muster.manager.raft.RaftBench "$scratch" 2>"$scratch.log" || die "the bench failed: $(tail -5 "$scratch.log")"
     rm -rf "$scratch" "$scratch.log"
     if [ "$kills" -gt 0 ]; then
@@ -153,7 +153,7 @@ bench_raft() {
 # manager_tests CLASS [ARGUMENT...]
 manager_tests() {
     "$JAVA_HOME/bin/java" --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
-        -cp "$tree/manager/target/test-classes:$(cat "$classpath")" "$@"
+        -cp "$tree/manager/core/target/test-classes:$tree/manager/dashboard/target/test-classes:$(cat "$classpath")" "$@"
 }
 
 bench_scale() {

@@ -33,11 +33,11 @@ while [ $# -gt 0 ]; do
 done
 [ -n "$seeds" ] || usage
 find_jdk
-manager=$tree/manager/target
+manager=$tree/manager/core/target
 if [ "$build" = yes ]; then
     step "build"
     (cd "$tree" && mvn -B -q -ntp test-compile dependency:build-classpath -DskipTests -Dspotless.check.skip \
-        -Dmdep.outputFile=target/test.classpath -pl manager -am >&2)
+        -Dmdep.outputFile=target/test.classpath -pl manager/core -am >&2)
 fi
 [ -f "$manager/test.classpath" ] || die "there is no build to take: run it without --no-build"
 step "$seeds seeds from $from"

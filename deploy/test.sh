@@ -21,13 +21,13 @@ build_and_format() {
 
 build_images() { "$tree/integration-tests/images/build.sh"; }
 
-test_manager() { junit manager manager '.*Test'; }
+test_manager() { junit manager manager/core '.*Test'; }
 
 test_overlay() { junit overlay-net overlay-net '.*Test'; }
 
 test_other_modules() {
     local module
-    for module in proto stack-spec deploy/cli deploy/node integration-tests; do
+    for module in proto/api proto/transport stack-spec manager/dashboard deploy/docker-api deploy/cli deploy/node integration-tests; do
         junit "${module##*/}" "$module" '.*Test'
     done
 }
@@ -62,7 +62,7 @@ of_life='life[.].*IT'
 cluster_clients() { junit clients integration-tests "$of_clients"; }
 cluster_managers() { junit managers integration-tests "$of_managers"; }
 cluster_guide() { junit guide integration-tests "$of_guide"; }
-cluster_dashboard() { junit dashboard integration-tests "$of_dashboard"; }
+cluster_dashboard() { junit browser integration-tests "$of_dashboard"; }
 cluster_life() { junit life integration-tests "$of_life"; }
 cluster_others() { junit others integration-tests "(?!$of_clients|$of_managers|$of_guide|$of_dashboard|$of_life).*IT"; }
 

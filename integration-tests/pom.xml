@@ -32,7 +32,7 @@
         </dependency>
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-manager</artifactId>
+            <artifactId>muster-manager-core</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -15,10 +15,10 @@
     <description>The musterd daemon: composes worker and manager.</description>
 
     <dependencies>
-        <!-- The manager role. -->
+        <!-- The manager role, with its dashboard. -->
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-manager</artifactId>
+            <artifactId>muster-dashboard</artifactId>
         </dependency>
         <!-- The worker role. -->
         <dependency>

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The guide's own stack file, from its text to what is stored. */
 class GuideStackTest {
     private static final Path GUIDE =
-            Path.of("../deploy/examples/guide").toAbsolutePath().normalize();
+            Path.of("../../deploy/examples/guide").toAbsolutePath().normalize();
     private static final List<String> SECRETS = List.of("db_password", "jwt_secret", "ssl_cert", "ssl_key");
 
     private final ControlFixture fixture = new ControlFixture();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessRulesTest {
-    private static final Path PROTOS = Path.of("../proto/src/main/proto/muster/v1");
+    private static final Path PROTOS = Path.of("../../proto/api/src/main/proto/muster/v1");
     private static final Pattern SERVICE_OR_CALL = Pattern.compile("(?m)^\\s*(service|rpc)\\s+(\\w+)");
 
     private final AccessInterceptor interceptor = SmallCluster.interceptor();
