@@ -17,11 +17,7 @@
         </license>
     </licenses>
 
-    <!--
-      Dependencies between the modules (each pom declares its own, ArchUnit tests check the packages):
-        manager -> proto, stack-spec      worker -> proto, overlay-net      overlay-net -> proto      stack-spec -> proto
-        deploy/node -> manager, worker    deploy/cli -> proto, stack-spec   integration-tests -> all, in test scope
-    -->
+    <!-- deploy/docs/architecture.md says which module uses which. -->
     <modules>
         <module>proto</module>
         <module>stack-spec</module>
@@ -111,6 +107,23 @@
                 <groupId>dev.muster</groupId>
                 <artifactId>muster-worker</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
+                <artifactId>muster-worker</artifactId>
+                <version>${project.version}</version>
+                <type>test-jar</type>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
+                <artifactId>muster-docker-api</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.muster</groupId>
+                <artifactId>muster-docker-api</artifactId>
+                <version>${project.version}</version>
+                <type>test-jar</type>
             </dependency>
             <dependency>
                 <groupId>dev.muster</groupId>

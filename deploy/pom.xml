@@ -17,6 +17,7 @@
 
     <modules>
         <module>cli</module>
+        <module>docker-api</module>
         <module>node</module>
     </modules>
 </project>

@@ -12,7 +12,7 @@
 
     <artifactId>muster-worker</artifactId>
     <name>Muster worker</name>
-    <description>The agent: tasks as containers on one node, and the local half of the Docker API.</description>
+    <description>The agent: tasks as containers on one node.</description>
 
     <dependencies>
         <!-- Assignments and status, and the channels. -->
@@ -25,7 +25,7 @@
             <groupId>dev.muster</groupId>
             <artifactId>muster-overlay-net</artifactId>
         </dependency>
-        <!-- OCI specs and Docker's JSON. -->
+        <!-- OCI specs, and the documents of images. -->
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
@@ -59,6 +59,16 @@
                         </binaryMavenPlugin>
                     </binaryMavenPlugins>
                 </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>fixtures</id>
+                        <phase>package</phase>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>

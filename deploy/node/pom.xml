@@ -20,10 +20,10 @@
             <groupId>dev.muster</groupId>
             <artifactId>muster-dashboard</artifactId>
         </dependency>
-        <!-- The worker role. -->
+        <!-- Docker's API, and with it the worker role. -->
         <dependency>
             <groupId>dev.muster</groupId>
-            <artifactId>muster-worker</artifactId>
+            <artifactId>muster-docker-api</artifactId>
         </dependency>
         <!-- Options of musterd. -->
         <dependency>

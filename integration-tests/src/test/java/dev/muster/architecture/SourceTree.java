@@ -23,6 +23,7 @@ final class SourceTree {
             "manager/dashboard",
             "worker",
             "deploy/cli",
+            "deploy/docker-api",
             "deploy/node",
             "integration-tests");
 

@@ -9,6 +9,7 @@ import dev.muster.api.NodeDescription;
 import dev.muster.api.Peer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.containerd.images.ListImagesRequest;
+import dev.muster.http.Handler;
 import dev.muster.net.Overlay;
 import dev.muster.net.OverlayConfig;
 import dev.muster.pki.TlsContexts;
@@ -21,7 +22,6 @@ import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalones;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.event.HostEvents;
-import dev.muster.worker.http.ContainerApi;
 import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.UserImages;
@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -77,7 +78,7 @@ public final class WorkerNode implements AutoCloseable {
     private final NodeServices services;
     private final Standalones standalones;
     private final Containers containers;
-    private final ContainerApi containerApi;
+    private final Handler containerApi;
     private final ImageHousekeeping housekeeping;
     private final UserImages userImages;
     private final NodeDescription host;
@@ -91,7 +92,8 @@ public final class WorkerNode implements AutoCloseable {
             TimeAndRandomness sources,
             MeterRegistry meters,
             ContainerdDaemon daemon,
-            DirectoryClaim claim) {
+            DirectoryClaim claim,
+            Function<Containers, Handler> api) {
         this.claim = claim;
         this.config = config;
         this.sources = sources;
@@ -107,7 +109,7 @@ public final class WorkerNode implements AutoCloseable {
                 name -> userImages().handle(name),
                 sources.secureRandom());
         this.containers = new Containers(services, this::roster, Optional.of(standalones));
-        this.containerApi = new ContainerApi(containers, new HostUsage(Path.of("/proc"), config.dataDir()));
+        this.containerApi = api.apply(containers);
         this.agent = newAgent();
         this.housekeeping = ImageHousekeeping.start(images, containers, () -> roster().tasks());
         this.userImages = images.byHand(config.dataDir().resolve("uploads"), housekeeping::inUse);
@@ -117,8 +119,10 @@ public final class WorkerNode implements AutoCloseable {
      * Starts or finds containerd, then adopts all tasks with their networks, names and health checks.
      *
      * @param meters the registry for the worker's metrics
+     * @param api answers the HTTP requests for containers that managers relay to this node
      */
-    public static WorkerNode start(WorkerConfig config, TimeAndRandomness sources, MeterRegistry meters) {
+    public static WorkerNode start(
+            WorkerConfig config, TimeAndRandomness sources, MeterRegistry meters, Function<Containers, Handler> api) {
         boolean rebooted = NodeParts.isFirstSinceBoot(config);
         NodeParts.makeDirectory(config.dataDir());
         NodeParts.makeDirectory(config.runDir());
@@ -126,7 +130,7 @@ public final class WorkerNode implements AutoCloseable {
         try {
             var daemon = ContainerdDaemon.start(config.containerdConfig(), sources.nanoTime());
             try {
-                var node = new WorkerNode(config, sources, meters, daemon, claim);
+                var node = new WorkerNode(config, sources, meters, daemon, claim, api);
                 node.agent.start();
                 node.standalones.start(rebooted);
                 return node;
@@ -259,11 +263,6 @@ public final class WorkerNode implements AutoCloseable {
     /** This node's containers as users know them. */
     public Containers containers() {
         return containers;
-    }
-
-    /** Handles the requests of Docker clients for local containers. */
-    public ContainerApi containerApi() {
-        return containerApi;
     }
 
     /** Runs a command in a local container, which is identified by its task's id. */

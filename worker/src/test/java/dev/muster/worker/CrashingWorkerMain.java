@@ -23,7 +23,10 @@ public final class CrashingWorkerMain {
     public static void main(String[] args) throws InterruptedException {
         var home = Path.of(args[0]);
         var worker = WorkerNode.start(
-                RealHost.config(home, args[1], Path.of(args[2])), RealHost.sources(), new SimpleMeterRegistry());
+                RealHost.config(home, args[1], Path.of(args[2])),
+                RealHost.sources(),
+                new SimpleMeterRegistry(),
+                _ -> exchange -> exchange.respond(404));
         var identity = new IdentityDirectory(home).load().orElseThrow();
         if (identity.role() != NodeRole.ROLE_WORKER) {
             throw new IllegalStateException("not a worker: " + identity);

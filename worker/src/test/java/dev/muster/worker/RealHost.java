@@ -110,7 +110,11 @@ final class RealHost implements AutoCloseable {
     }
 
     WorkerNode startWorker() throws IOException {
-        return WorkerNode.start(config(home, name, registryHosts()), sources(), new SimpleMeterRegistry());
+        return WorkerNode.start(
+                config(home, name, registryHosts()),
+                sources(),
+                new SimpleMeterRegistry(),
+                _ -> exchange -> exchange.respond(404));
     }
 
     static void run(String... command) throws IOException {

@@ -5,6 +5,22 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeRole;
 import dev.muster.api.VersionRequest;
+import dev.muster.docker.cluster.ClusterRoutes;
+import dev.muster.docker.cluster.ControlRoutes;
+import dev.muster.docker.cluster.DockerMembership;
+import dev.muster.docker.cluster.EventRoutes;
+import dev.muster.docker.cluster.NodeNetworks;
+import dev.muster.docker.cluster.ObjectJson;
+import dev.muster.docker.container.Attachments;
+import dev.muster.docker.container.ContainerApi;
+import dev.muster.docker.container.DockerContainers;
+import dev.muster.docker.image.DockerImages;
+import dev.muster.docker.image.DockerRegistries;
+import dev.muster.docker.image.DockerTransfers;
+import dev.muster.docker.system.DockerDiskUse;
+import dev.muster.docker.system.DockerSystem;
+import dev.muster.docker.system.DockerSystem.ClusterSummary;
+import dev.muster.docker.volume.DockerVolumes;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
@@ -12,20 +28,6 @@ import dev.muster.manager.access.CallAudit;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.ControlFailure;
-import dev.muster.manager.http.ClusterRoutes;
-import dev.muster.manager.http.ControlRoutes;
-import dev.muster.manager.http.EventRoutes;
-import dev.muster.manager.http.NodeNetworks;
-import dev.muster.manager.http.ObjectJson;
-import dev.muster.node.docker.DockerContainers;
-import dev.muster.node.docker.DockerDiskUse;
-import dev.muster.node.docker.DockerImages;
-import dev.muster.node.docker.DockerMembership;
-import dev.muster.node.docker.DockerRegistries;
-import dev.muster.node.docker.DockerSystem;
-import dev.muster.node.docker.DockerSystem.ClusterSummary;
-import dev.muster.node.docker.DockerTransfers;
-import dev.muster.node.docker.DockerVolumes;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
@@ -33,7 +35,6 @@ import dev.muster.node.metrics.CountedAccess;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.rpc.RpcCode;
 import dev.muster.worker.container.Containers;
-import dev.muster.worker.http.Attachments;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -68,6 +69,7 @@ final class ApiRoutes {
         new DockerMembership(node::init, node::join, node::leave, node::unlock).addTo(router);
         var containers = new DockerContainers(
                 host.worker(),
+                new ContainerApi(host.worker().containers(), host.options().dataDir),
                 () -> part.member().flatMap(Member::manager).map(ManagerNode::control),
                 () -> part.member().map(member -> member.identity().nodeId()).orElse(""),
                 host.sources().secureRandom());

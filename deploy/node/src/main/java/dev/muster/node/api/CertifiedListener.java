@@ -1,12 +1,12 @@
 package dev.muster.node.api;
 
 import dev.muster.api.Cluster;
+import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.HttpServer;
 import dev.muster.manager.access.CertifiedCallers;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.trust.ApiSigner;
-import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;

@@ -1,12 +1,12 @@
 package dev.muster.node.api;
 
 import dev.muster.api.NodeCalls;
+import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
-import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.node.host.DaemonOptions;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;

@@ -1,11 +1,11 @@
 package dev.muster.node.api;
 
+import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.HttpServer;
 import dev.muster.http.UserRole;
-import dev.muster.node.docker.VersionNegotiation;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;

@@ -1,6 +1,7 @@
 package dev.muster.node.host;
 
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.docker.container.ContainerApi;
 import dev.muster.net.PreflightFinding;
 import dev.muster.worker.HostCheck;
 import dev.muster.worker.WorkerConfig;
@@ -70,7 +71,8 @@ public final class Host implements AutoCloseable {
         List<PreflightFinding> warnings = preflight(config);
         PrometheusMeterRegistry meters = new PrometheusMeterRegistry(
                 PrometheusConfig.DEFAULT, new PrometheusRegistry(), new MeterClock(sources));
-        WorkerNode worker = WorkerNode.start(config, sources.split(), meters);
+        WorkerNode worker = WorkerNode.start(
+                config, sources.split(), meters, containers -> new ContainerApi(containers, config.dataDir()));
         return new Host(options, build, sources, meters, facts, warnings, worker);
     }
 

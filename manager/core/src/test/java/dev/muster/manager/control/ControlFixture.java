@@ -43,12 +43,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /** A control API over the real reducer and a log in memory; registries are a map. */
-final class ControlFixture {
+public final class ControlFixture {
     static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     static final String MANAGER = "0manager";
     static final String WORKER = "0worker";
 
-    Instant now = NOW;
+    public Instant now = NOW;
     final LocalLog log = new LocalLog(new ClusterStates());
     final Map<String, Resolution> registry = new HashMap<>();
     final List<String> asked = new ArrayList<>();
@@ -57,7 +57,7 @@ final class ControlFixture {
         throw new IllegalStateException("nothing is to run");
     });
 
-    final Control control = Control.of(
+    public final Control control = Control.of(
             log,
             log.states(),
             (image, auth) -> {
@@ -73,12 +73,12 @@ final class ControlFixture {
             new Random(7),
             new SecureRandom());
 
-    ControlFixture() {
+    public ControlFixture() {
         this(ClusterReducer.FEATURE_LEVEL);
     }
 
     /** With managers of an earlier version. */
-    ControlFixture(int featureLevel) {
+    public ControlFixture(int featureLevel) {
         var random = new SecureRandom();
         var root = CertificateAuthority.create(random, NOW);
         change(changes -> changes.create(Cluster.newBuilder()
@@ -109,7 +109,7 @@ final class ControlFixture {
         return node.build();
     }
 
-    ClusterState state() {
+    public ClusterState state() {
         return log.states().current();
     }
 
@@ -122,11 +122,11 @@ final class ControlFixture {
     }
 
     /** Change sets proposed so far. */
-    int proposals() {
+    public int proposals() {
         return log.entries().size();
     }
 
-    static ServiceSpec.Builder spec(String name, String image) {
+    public static ServiceSpec.Builder spec(String name, String image) {
         return ServiceSpec.newBuilder()
                 .setAnnotations(Annotations.newBuilder().setName(name))
                 .setReplicated(ReplicatedMode.newBuilder().setReplicas(2))

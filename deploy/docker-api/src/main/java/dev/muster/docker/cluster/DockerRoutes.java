@@ -1,0 +1,196 @@
+package dev.muster.docker.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.api.LetterCase;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.http.Exchange;
+import dev.muster.http.HttpFailure;
+import dev.muster.http.Router;
+import dev.muster.manager.access.Visible;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.control.ControlFailure;
+import dev.muster.rpc.RpcCode;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Serves control calls as routes of the Docker API, with Docker's status codes and error format. */
+final class DockerRoutes {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Errors that Docker's daemon detects before it calls the cluster, and reports in its own words. */
+    private static final Set<RpcCode> OWN_WORDS =
+            Set.of(RpcCode.NOT_FOUND, RpcCode.PERMISSION_DENIED, RpcCode.UNAVAILABLE);
+
+    /** Marks the refusal of something that Docker can do, so no client matches on it. */
+    private static final String NOT_YET = "not supported yet";
+
+    private final Router router;
+    private final Supplier<Control> control;
+
+    /** @param control called for each request; throws the error for the caller while this node is not a manager */
+    DockerRoutes(Router router, Supplier<Control> control) {
+        this.router = router;
+        this.control = control;
+    }
+
+    /** Adds a route that reads. */
+    void get(String pattern, BiFunction<Control, DockerRequest, JsonNode> read) {
+        router.add("GET", pattern, exchange -> {
+            JsonNode body;
+            try {
+                body = read.apply(control.get(), new DockerRequest(exchange));
+            } catch (ControlFailure failure) {
+                throw new HttpFailure(failure.code().httpStatus(), failure.text());
+            }
+            respond(exchange, 200, Visible.to(exchange.caller(), body));
+        });
+    }
+
+    /** Adds a route that reads, with a local response for when this node is not a manager. */
+    void get(
+            String pattern,
+            BiFunction<Control, DockerRequest, JsonNode> read,
+            Function<DockerRequest, JsonNode> elsewhere) {
+        router.add("GET", pattern, exchange -> {
+            var request = new DockerRequest(exchange);
+            Optional<Control> manager = manager(control);
+            JsonNode body;
+            try {
+                body = manager.map(asked -> read.apply(asked, request)).orElseGet(() -> elsewhere.apply(request));
+            } catch (ControlFailure failure) {
+                throw new HttpFailure(failure.code().httpStatus(), failure.text());
+            }
+            respond(exchange, 200, body);
+        });
+    }
+
+    /** Adds a route that returns a list, which may be long. */
+    void list(String pattern, BiFunction<Control, DockerRequest, Stream<Json>> read) {
+        router.add("GET", pattern, exchange -> {
+            try {
+                JsonList.send(exchange, read.apply(control.get(), new DockerRequest(exchange)));
+            } catch (ControlFailure failure) {
+                throw new HttpFailure(failure.code().httpStatus(), failure.text());
+            }
+        });
+    }
+
+    /** Empty while this node is not a manager. */
+    static Optional<Control> manager(Supplier<Control> control) {
+        try {
+            return Optional.of(control.get());
+        } catch (ControlFailure _) {
+            return Optional.empty();
+        }
+    }
+
+    /** A copy that responds with the given status when this node refuses a request because it is not a manager. */
+    DockerRoutes withoutManager(int status) {
+        return new DockerRoutes(router, () -> {
+            try {
+                return control.get();
+            } catch (ControlFailure failure) {
+                throw new HttpFailure(status, failure.text());
+            }
+        });
+    }
+
+    /** Adds a route that makes a change and responds with a body. */
+    void post(String pattern, int status, BiFunction<Control, DockerRequest, JsonNode> change) {
+        router.add("POST", pattern, exchange -> respond(exchange, status, changed(exchange, change)));
+    }
+
+    /** Adds a route that makes a change, with a local response for when this node is not a manager. */
+    void post(
+            String pattern,
+            BiFunction<Control, DockerRequest, JsonNode> change,
+            Function<DockerRequest, JsonNode> elsewhere) {
+        router.add(
+                "POST",
+                pattern,
+                exchange -> respond(
+                        exchange,
+                        200,
+                        manager(control).isPresent()
+                                ? changed(exchange, change)
+                                : elsewhere.apply(new DockerRequest(exchange))));
+    }
+
+    /** Adds a route that makes a change and responds without a body. */
+    void silent(String method, String pattern, int status, BiConsumer<Control, DockerRequest> change) {
+        silent(method, pattern, status, change, _ -> {});
+    }
+
+    /** @param elsewhere may throw a better error than that this node is not a manager */
+    void silent(
+            String method,
+            String pattern,
+            int status,
+            BiConsumer<Control, DockerRequest> change,
+            Consumer<DockerRequest> elsewhere) {
+        router.add(method, pattern, exchange -> {
+            if (manager(control).isEmpty()) {
+                elsewhere.accept(new DockerRequest(exchange));
+            }
+            changed(exchange, (asked, request) -> {
+                change.accept(asked, request);
+                return status;
+            });
+            exchange.respond(status);
+        });
+    }
+
+    /**
+     * Adds a streaming route. Its thread is interrupted when the client disconnects, because there may be nothing to
+     * send for a long time.
+     */
+    void stream(String pattern, Streaming send) {
+        router.add("GET", pattern, exchange -> {
+            exchange.onClientGone(Thread.currentThread()::interrupt);
+            try {
+                send.to(control.get(), new DockerRequest(exchange));
+            } catch (ControlFailure failure) {
+                throw new HttpFailure(failure.code().httpStatus(), failure.text());
+            }
+        });
+    }
+
+    /** Answers a call with a stream of its own. */
+    @FunctionalInterface
+    interface Streaming {
+        void to(Control control, DockerRequest request) throws IOException;
+    }
+
+    private <R> R changed(Exchange exchange, BiFunction<Control, DockerRequest, R> change) {
+        try {
+            return change.apply(control.get(), new DockerRequest(exchange));
+        } catch (ControlFailure failure) {
+            throw new HttpFailure(failure.code().httpStatus(), text(failure));
+        }
+    }
+
+    /** Formats the error as Docker's daemon passes on swarm's errors: clients match on these words. */
+    private static String text(ControlFailure failure) {
+        if (OWN_WORDS.contains(failure.code()) || failure.text().contains(NOT_YET)) {
+            return failure.text();
+        }
+        String code = Arrays.stream(failure.code().wireName().split("_", -1))
+                .map(word -> LetterCase.upper(word.substring(0, 1)) + word.substring(1))
+                .collect(Collectors.joining());
+        return "rpc error: code = " + code + " desc = " + failure.text();
+    }
+
+    private static void respond(Exchange exchange, int status, JsonNode body) throws IOException {
+        exchange.respond(status, "application/json", JSON.writeValueAsBytes(body));
+    }
+}

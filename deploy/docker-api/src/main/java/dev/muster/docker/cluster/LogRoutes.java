@@ -1,0 +1,67 @@
+package dev.muster.docker.cluster;
+
+import dev.muster.api.GetServiceRequest;
+import dev.muster.api.GetTaskRequest;
+import dev.muster.api.LogOptions;
+import dev.muster.api.LogSelector;
+import dev.muster.api.ServiceLogsRequest;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.control.Control;
+import java.io.IOException;
+
+/** The output of services and tasks, from all nodes. */
+final class LogRoutes {
+    private LogRoutes() {}
+
+    static void add(DockerRoutes routes) {
+        routes.stream("/services/{id}/logs", (control, request) -> {
+            var service = control.services()
+                    .get(GetServiceRequest.newBuilder().setId(request.id()).build())
+                    .getService();
+            var selector = LogSelector.newBuilder().addServiceIds(service.getId());
+            send(
+                    control,
+                    request,
+                    selector,
+                    service.getSpec().getTask().getContainer().getTty());
+        });
+        routes.stream("/tasks/{id}/logs", (control, request) -> {
+            var found = control.tasks()
+                    .get(GetTaskRequest.newBuilder().setId(request.id()).build());
+            var selector = LogSelector.newBuilder().addTaskIds(found.getTask().getId());
+            send(
+                    control,
+                    request,
+                    selector,
+                    found.getRevision().getTask().getContainer().getTty());
+        });
+    }
+
+    private static void send(Control control, DockerRequest request, LogSelector.Builder selector, boolean tty)
+            throws IOException {
+        var asked = ServiceLogsRequest.newBuilder()
+                .setSelector(selector)
+                .setOptions(options(request))
+                .build();
+        var out = new LogStreamWriter(request, tty);
+        control.logs().read(asked, out::write);
+        out.end();
+    }
+
+    private static LogOptions options(DockerRequest request) {
+        var options = LogOptions.newBuilder()
+                .setStdout(request.isOn("stdout"))
+                .setStderr(request.isOn("stderr"))
+                .setFollow(request.isOn("follow"))
+                .setInOrder(true);
+        String tail = request.query("tail");
+        if (tail.matches("[0-9]{1,18}")) {
+            options.setTail(Long.parseLong(tail));
+        } else if (!tail.isEmpty() && !tail.equals("all")) {
+            throw new HttpFailure(400, "invalid tail '" + tail + "': a number of lines, or all");
+        }
+        request.time("since").ifPresent(options::setSince);
+        return options.build();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.muster.docker.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.Ids;
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStatus;
+import dev.muster.docker.form.ServiceForms;
+import dev.muster.docker.form.SharedForms;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The Docker form of the tasks in one response. Each task repeats its spec and its networks, so their forms are made once and shared. One
+ * thread.
+ */
+final class TaskJson {
+    private final Map<String, Network> networks;
+    private final Map<String, JsonNode> specForms = new HashMap<>();
+    private final Map<String, Json> networkForms = new HashMap<>();
+
+    TaskJson(List<Network> networks) {
+        this.networks = networks.stream().collect(Collectors.toMap(Network::getId, Function.identity()));
+    }
+
+    /** @param revisions finds a revision by its id */
+    Json of(Task task, Function<String, ServiceRevision> revisions) {
+        var spec = specForms.computeIfAbsent(
+                Ids.revision(task),
+                id -> ServiceForms.TASK.write(revisions.apply(id).getTask()));
+        Json json = ObjectJson.identity(task.getId(), task.getMeta())
+                .put("Labels", Json.object())
+                .put("Spec", spec)
+                .some("ServiceID", task.getServiceId())
+                .some("Slot", task.getSlot())
+                .some("NodeID", task.getNodeId())
+                .put("Status", status(task.getStatus(), task.getPlacementNote()))
+                .put("DesiredState", Json.word(task.getDesiredState(), "TASK_"))
+                .some("NetworksAttachments", task.getNetworksList(), this::attachment)
+                .some("GenericResources", SharedForms.GENERIC_RESOURCE.writeAll(task.getAssignedResourcesList()));
+        if (task.getJobIteration() > 0) {
+            json.put("JobIteration", Json.object().put("Index", task.getJobIteration()));
+        }
+        return json.orNull("Volumes", List.of());
+    }
+
+    private static Json status(TaskStatus status, String note) {
+        Json json = Json.object()
+                .time("Timestamp", status.getTimestamp())
+                .put("State", Json.word(status.getState(), "TASK_"))
+                .some("Message", status.getMessage() + (note.isEmpty() ? "" : "; " + note))
+                .some("Err", status.getErr());
+        if (status.hasContainer()) {
+            json.put(
+                    "ContainerStatus",
+                    Json.object()
+                            .put("ContainerID", status.getContainer().getContainerId())
+                            .put("PID", status.getContainer().getPid())
+                            .put("ExitCode", status.getContainer().getExitCode()));
+        }
+        return json.put(
+                "PortStatus", Json.object().some("Ports", ServiceForms.PORT.writeAll(status.getHostPortsList())));
+    }
+
+    private Json attachment(NetworkAttachment attachment) {
+        var network = networkForms.computeIfAbsent(
+                attachment.getNetworkId(),
+                id -> networks.containsKey(id)
+                        ? ObjectJson.swarmNetwork(networks.get(id))
+                        : Json.object().put("ID", id));
+        var addresses = attachment.getAddress6().isEmpty()
+                ? List.of(attachment.getAddress())
+                : List.of(attachment.getAddress(), attachment.getAddress6());
+        return Json.object().put("Network", network).some("Addresses", addresses);
+    }
+}

@@ -1,0 +1,176 @@
+package dev.muster.docker.container;
+
+import dev.muster.api.ImageReference;
+import dev.muster.api.KeySelection;
+import dev.muster.api.LetterCase;
+import dev.muster.http.HttpFailure;
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.container.TaskContainer;
+import dev.muster.worker.container.TaskContainer.State;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Selects containers by Docker's filters. The values of one filter are alternatives, except for labels. Unknown filters
+ * are refused.
+ */
+final class ContainerFilter {
+    private static final Set<String> KNOWN = Set.of(
+            "ancestor",
+            "before",
+            "exited",
+            "expose",
+            "health",
+            "id",
+            "is-task",
+            "isolation",
+            "label",
+            "name",
+            "network",
+            "publish",
+            "since",
+            "status",
+            "volume");
+    private static final Set<String> STATES =
+            Set.of("created", "restarting", "running", "removing", "paused", "exited", "dead");
+
+    /** {@code 80}, {@code 80/tcp}, {@code 8000-8080/udp}. */
+    private static final Pattern PORTS = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?(?:/(tcp|udp|sctp))?");
+
+    private final Map<String, List<String>> filters;
+    private final Containers containers;
+    private final Optional<Instant> before;
+    private final Optional<Instant> since;
+
+    /** @param all all containers, including those that filters name for comparison */
+    ContainerFilter(Map<String, List<String>> filters, Containers containers, List<TaskContainer> all) {
+        filters.keySet().stream()
+                .filter(key -> !KNOWN.contains(key))
+                .findFirst()
+                .ifPresent(unknown -> {
+                    throw new HttpFailure(400, "invalid filter '" + unknown + "'");
+                });
+        requireWords(filters, "status", STATES);
+        requireWords(filters, "is-task", Set.of("true", "1", "false", "0"));
+        this.filters = filters;
+        this.containers = containers;
+        this.before = madeAt("before", all);
+        this.since = madeAt("since", all);
+    }
+
+    private static void requireWords(Map<String, List<String>> filters, String key, Set<String> words) {
+        for (var value : filters.getOrDefault(key, List.of())) {
+            if (!words.contains(value)) {
+                throw new HttpFailure(400, "invalid filter '" + key + "=" + value + "'");
+            }
+        }
+    }
+
+    private Optional<Instant> madeAt(String key, List<TaskContainer> all) {
+        return filters.getOrDefault(key, List.of()).stream()
+                .findFirst()
+                .map(reference -> all.stream()
+                        .filter(container -> container.id().startsWith(reference)
+                                || container.name().equals(reference))
+                        .findFirst()
+                        .orElseThrow(() -> new HttpFailure(404, "No such container: " + reference))
+                        .createdAt());
+    }
+
+    /** Whether the filters themselves ask for containers that do not run. */
+    boolean wantsEnded() {
+        return Stream.of("status", "exited", "before", "since").anyMatch(filters::containsKey);
+    }
+
+    boolean matches(TaskContainer container) {
+        return filters.entrySet().stream().allMatch(filter -> {
+            var values = filter.getValue().stream();
+            return filter.getKey().equals("label")
+                    ? values.allMatch(value -> hasLabel(container, value))
+                    : filter.getValue().isEmpty()
+                            || values.anyMatch(value -> matches(container, filter.getKey(), value));
+        });
+    }
+
+    private static boolean hasLabel(TaskContainer container, String label) {
+        var parts = label.split("=", 2);
+        var value = container.labels().get(parts[0]);
+        return value != null && (parts.length == 1 || value.equals(parts[1]));
+    }
+
+    private boolean matches(TaskContainer container, String key, String value) {
+        return switch (key) {
+            case "ancestor" -> isOf(container, value);
+            case "before" -> container.createdAt().isBefore(before.orElse(Instant.MAX));
+            case "since" -> container.createdAt().isAfter(since.orElse(Instant.MIN));
+            case "exited" ->
+                container.state() == State.EXITED
+                        && Integer.toString(container.exitCode()).equals(value);
+            case "expose" -> ports(value, SummaryJson.ports(container).stream(), false);
+            case "publish" -> ports(value, SummaryJson.ports(container).stream(), true);
+            case "health" -> value.equals(health(container));
+            case "id" -> found(value, container.id());
+            case "is-task" -> container.standalone().isEmpty() == (value.equals("true") || value.equals("1"));
+            case "isolation" -> value.equals("default") || value.isEmpty();
+            case "name" -> found(value, container.name()) || found(value, "/" + container.name());
+            case "network" ->
+                Attachments.of(container).stream()
+                        .anyMatch(network -> network.getNetworkId().startsWith(value)
+                                || Attachments.name(container, network).equals(value));
+            case "status" -> LetterCase.lower(container.state().name()).equals(value);
+            case "volume" ->
+                MountPoints.of(containers.node(), container).stream()
+                        .anyMatch(mount -> mount.name().equals(value)
+                                || mount.destination().equals(value));
+            default -> throw new IllegalStateException(key);
+        };
+    }
+
+    private static boolean isOf(TaskContainer container, String image) {
+        var digest = container.image().map(found -> found.digest()).orElse("");
+        if (digest.startsWith(image) || digest.startsWith("sha256:" + image)) {
+            return !image.isEmpty();
+        }
+        var asked = ImageReference.find(image);
+        var own = ImageReference.find(container.spec().getImage());
+        return asked.isPresent()
+                && own.isPresent()
+                && asked.get().name().equals(own.get().name())
+                && (!image.contains(":") || asked.get().tag().equals(own.get().tag()));
+    }
+
+    private static boolean ports(String wanted, Stream<SummaryJson.Port> ports, boolean published) {
+        var parsed = PORTS.matcher(wanted);
+        if (!parsed.matches()) {
+            throw new HttpFailure(
+                    400, "invalid port '" + wanted + "': expected a number or a range, optionally with /tcp or /udp");
+        }
+        int first = Integer.parseInt(parsed.group(1));
+        int last = parsed.group(2) == null ? first : Integer.parseInt(parsed.group(2));
+        var protocol = parsed.group(3) == null ? "tcp" : parsed.group(3);
+        return ports.filter(port -> port.protocol().equals(protocol))
+                .mapToInt(port -> published ? port.publicPort() : port.privatePort())
+                .anyMatch(port -> port > 0 && port >= first && port <= last);
+    }
+
+    static String health(TaskContainer container) {
+        return container
+                .health()
+                .map(health -> LetterCase.lower(health.state().phase().name()))
+                .orElse("none");
+    }
+
+    /** As in Docker, a regular expression. */
+    private static boolean found(String expression, String text) {
+        try {
+            return expression.isEmpty() || new KeySelection(List.of(), expression).includes(text);
+        } catch (IllegalArgumentException e) {
+            throw new HttpFailure(400, "invalid filter: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package dev.muster.docker.container;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.ContainerRequest;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.Filter;
+import dev.muster.api.ResponseHead;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.http.Duplex;
+import dev.muster.http.Exchange;
+import dev.muster.http.HttpFailure;
+import dev.muster.rpc.Conversation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards one request about a container to the container's node, and relays the response, whatever its form. Used
+ * once, by the request's thread.
+ */
+public final class ContainerRelay {
+    private static final System.Logger LOG = System.getLogger(ContainerRelay.class.getName());
+    private static final int PIECE_BYTES = 32 * 1024;
+
+    private final Exchange exchange;
+    private final Conversation<ExecInput, ExecOutput> node;
+    private @Nullable OutputStream out;
+    private Optional<Duplex> connection = Optional.empty();
+
+    private ContainerRelay(Exchange exchange, Conversation<ExecInput, ExecOutput> node) {
+        this.exchange = exchange;
+        this.node = node;
+    }
+
+    /**
+     * Builds the request for the container's node.
+     *
+     * @param path with the container's id
+     */
+    public static ContainerRequest request(Exchange exchange, String path) {
+        var caller = exchange.caller();
+        var request = ContainerRequest.newBuilder()
+                .setMethod(exchange.method())
+                .setPath(path)
+                .setContentType(exchange.header("Content-Type").orElse(""))
+                .setApiVersion(exchange.pathParameter(DockerRequest.API_VERSION))
+                .setCaller(caller.name())
+                .setRole(caller.role().word())
+                .setAddress(caller.address());
+        exchange.queryNames()
+                .forEach(name ->
+                        request.addQuery(Filter.newBuilder().setKey(name).addAllValues(exchange.queryAll(name))));
+        return request.build();
+    }
+
+    /** Returns when the response has been sent. */
+    public static void run(Exchange exchange, Conversation<ExecInput, ExecOutput> node) throws IOException {
+        exchange.onClientGone(node::close);
+        var relay = new ContainerRelay(exchange, node);
+        try (node) {
+            relay.say(exchange.body());
+            relay.hear();
+        } finally {
+            if (relay.connection.isPresent()) {
+                relay.connection.get().close();
+            }
+        }
+    }
+
+    private void say(InputStream said) {
+        Thread.ofVirtual().name("container-request").start(() -> {
+            var piece = new byte[PIECE_BYTES];
+            try {
+                for (int n = said.read(piece); n >= 0; n = said.read(piece)) {
+                    node.send(ExecInput.newBuilder()
+                            .setData(ByteString.copyFrom(piece, 0, n))
+                            .build());
+                }
+                node.send(ExecInput.newBuilder().setEndOfData(true).build());
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.DEBUG, "input to a container has stopped: {0}", e.getMessage());
+            }
+        });
+    }
+
+    private void hear() throws IOException {
+        for (var next = node.next(); next.isPresent(); next = node.next()) {
+            var said = next.get();
+            if (said.hasHead()) {
+                begin(said.getHead());
+            } else if (said.hasStdout() && out != null) {
+                said.getStdout().writeTo(out);
+            } else if (said.hasEnd()) {
+                end(said);
+                return;
+            }
+        }
+        throw broken("its node has closed the connection");
+    }
+
+    private void begin(ResponseHead head) throws IOException {
+        head.getHeadersMap().forEach(exchange::responseHeader);
+        switch (head.getForm()) {
+            case WHOLE -> {
+                if (head.getContentType().isEmpty()) {
+                    exchange.respond(head.getStatus());
+                } else {
+                    exchange.respond(
+                            head.getStatus(),
+                            head.getContentType(),
+                            head.getBody().toByteArray());
+                }
+            }
+            case STREAM -> out = exchange.stream(head.getStatus(), head.getContentType());
+            case CONNECTION -> {
+                var client = exchange.hijack(head.getContentType());
+                connection = Optional.of(client);
+                out = client.output();
+                say(client.input());
+            }
+            case UNRECOGNIZED -> throw broken("its node answers in a form that this manager does not know");
+        }
+    }
+
+    private void end(ExecOutput said) throws IOException {
+        if (!exchange.answered()) {
+            var why = said.getEnd().getError();
+            throw broken(why.isEmpty() ? "its node runs an older version, which cannot do that" : why);
+        }
+        if (said.getEnd().getExitCode() != 0) {
+            // The response is incomplete: breaking the connection is the only way to tell the client.
+            throw new IOException("the response of the container's node is incomplete");
+        }
+        if (out != null) {
+            out.flush();
+            out.close();
+        }
+    }
+
+    private IOException broken(String why) {
+        if (!exchange.answered()) {
+            throw new HttpFailure(503, "the container cannot be reached: " + why);
+        }
+        return new IOException(why);
+    }
+}

@@ -1,0 +1,189 @@
+package dev.muster.docker.container;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.api.CreateContainerResponse;
+import dev.muster.api.GetNetworkRequest;
+import dev.muster.api.Network;
+import dev.muster.api.NodeCalls;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.StandaloneContainer;
+import dev.muster.api.StandaloneSpec;
+import dev.muster.docker.form.StandaloneForms;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.Pruning;
+import dev.muster.http.HttpFailure;
+import dev.muster.http.Router;
+import dev.muster.http.RpcRoutes;
+import dev.muster.manager.control.Control;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
+import dev.muster.worker.container.ContainerFailure;
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.container.StandaloneChanges;
+import dev.muster.worker.container.TaskContainer;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Requests that create, change, connect and prune stand-alone containers of this node.
+ *
+ * @param manager this node's manager; empty while the node is not a manager
+ * @param record audits an action on the container with the given id or name
+ */
+record DockerStandalones(
+        Containers containers, Supplier<Optional<Control>> manager, BiConsumer<String, String> record) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private interface Answer {
+        void to(DockerRequest request) throws IOException, InterruptedException;
+    }
+
+    void addTo(Router router) {
+        Map.<String, Answer>of(
+                        "/containers/create", this::create,
+                        "/containers/prune", this::prune,
+                        "/containers/{id}/update", this::update,
+                        "/networks/{id}/connect", this::connect,
+                        "/networks/{id}/disconnect", this::disconnect)
+                .forEach((path, answer) -> router.add(
+                        "POST", path, exchange -> ContainerApi.failing(() -> answer.to(new DockerRequest(exchange)))));
+        new RpcRoutes(router).unary(NodeCalls.createContainer(), this::createByCall);
+    }
+
+    private String make(StandaloneSpec spec) throws InterruptedException {
+        var id = containers.create(spec);
+        record.accept(id, "CreateContainer");
+        return id;
+    }
+
+    private CreateContainerResponse createByCall(StandaloneSpec spec) {
+        var response = CreateContainerResponse.newBuilder();
+        try {
+            ContainerApi.failing(() -> response.setId(make(spec)));
+        } catch (HttpFailure e) {
+            throw new RpcFailure(e.status() == 404 ? RpcCode.NOT_FOUND : RpcCode.FAILED_PRECONDITION, e.text());
+        } catch (IOException e) {
+            throw new RpcFailure(RpcCode.UNAVAILABLE, "the daemon is stopping");
+        }
+        return response.build();
+    }
+
+    private void create(DockerRequest request) throws IOException, InterruptedException {
+        var platform = request.query("platform");
+        if (!platform.matches("(linux(/(amd64|x86_64)(/v1)?)?|amd64)?")) {
+            throw new HttpFailure(400, "this node runs containers for linux/amd64, not for " + platform);
+        }
+        var spec = StandaloneForms.created(request.body()).toBuilder().setName(request.query("name"));
+        var json = JSON.createObjectNode().put("Id", make(spec.build()));
+        json.putArray("Warnings");
+        respond(request, 201, json);
+    }
+
+    private void update(DockerRequest request) throws IOException, InterruptedException {
+        changes(request.id(), "service update", "UpdateContainer").update(StandaloneForms.updated(request.body()));
+        respond(request, 200, JSON.createObjectNode().putNull("Warnings"));
+    }
+
+    private StandaloneChanges changes(String container, String instead, String deed) {
+        var own = containers.own(container, instead);
+        record.accept(container, deed);
+        return new StandaloneChanges(own);
+    }
+
+    private void connect(DockerRequest request) throws IOException, InterruptedException {
+        var body = request.body();
+        var overlay = overlay(request.id());
+        if (overlay.filter(network -> !network.getSpec().getAttachable()).isPresent()) {
+            throw new HttpFailure(
+                    403,
+                    "Could not attach to network " + request.id()
+                            + ": rpc error: code = PermissionDenied desc = network " + request.id()
+                            + " not manually attachable");
+        }
+        changes(body.path("Container").asText(), "service update --network-add", "ConnectContainer")
+                .connect(StandaloneForms.endpoint(request.id(), body.path("EndpointConfig")), names(overlay));
+        request.exchange().respond(200);
+    }
+
+    /**
+     * The overlay network. Empty for a predefined network, and on a worker, which learns of a network only when
+     * a container needs it.
+     */
+    private Optional<Network> overlay(String reference) {
+        try {
+            return manager.get()
+                    .filter(_ -> PredefinedNetwork.of(reference).isEmpty())
+                    .map(control -> control.networks()
+                            .get(GetNetworkRequest.newBuilder().setId(reference).build())
+                            .getNetwork());
+        } catch (RpcFailure e) {
+            throw new HttpFailure(e.code().httpStatus(), e.text());
+        }
+    }
+
+    private static Set<String> names(Optional<Network> overlay) {
+        return overlay.stream()
+                .flatMap(network -> Stream.of(
+                        network.getId(), network.getSpec().getAnnotations().getName()))
+                .collect(Collectors.toSet());
+    }
+
+    private void disconnect(DockerRequest request) throws IOException, InterruptedException {
+        Optional<Network> overlay;
+        try {
+            overlay = overlay(request.id());
+        } catch (HttpFailure _) {
+            // A container can also leave a network that has been removed.
+            overlay = Optional.empty();
+        }
+        changes(request.body().path("Container").asText(), "service update --network-rm", "DisconnectContainer")
+                .disconnect(request.id(), names(overlay));
+        request.exchange().respond(200);
+    }
+
+    /** Ended containers of services need no pruning: they are removed automatically. */
+    private void prune(DockerRequest request) throws IOException, InterruptedException {
+        var pruning = Pruning.of(request.filters(), containers.node().clock().instant());
+        var json = JSON.createObjectNode();
+        var deleted = json.putArray("ContainersDeleted");
+        long bytes = 0;
+        for (var container : containers.all()) {
+            boolean rests = container
+                    .standalone()
+                    .filter(own -> own.getPhase() == StandaloneContainer.Phase.RESTING)
+                    .isPresent();
+            if (rests && pruning.takes(container.labels(), container.createdAt())) {
+                var freed = remove(container);
+                freed.ifPresent(_ -> deleted.add(container.id()));
+                bytes += freed.orElse(0L);
+            }
+        }
+        respond(request, 200, json.put("SpaceReclaimed", bytes));
+    }
+
+    /**
+     * Returns the number of bytes that the container had written; empty if it has been started or removed since it was
+     * listed.
+     */
+    private Optional<Long> remove(TaskContainer container) throws InterruptedException {
+        try {
+            record.accept(container.id(), "RemoveContainer");
+            long bytes = containers.node().runtime().size(container.id()).writtenBytes();
+            containers.standalone(container).orElseThrow().remove(false, false);
+            return Optional.of(bytes);
+        } catch (ContainerFailure _) {
+            return Optional.empty();
+        }
+    }
+
+    private static void respond(DockerRequest request, int status, JsonNode body) throws IOException {
+        request.exchange().respond(status, "application/json", JSON.writeValueAsBytes(body));
+    }
+}

@@ -1,0 +1,181 @@
+package dev.muster.docker.container;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.DetachKeys;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOrder;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.TerminalSize;
+import dev.muster.http.HttpFailure;
+import dev.muster.http.Router;
+import dev.muster.rpc.Conversation;
+import dev.muster.rpc.RpcFailure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Creates, starts and inspects commands in containers by id, as Docker's clients do. The code that creates this object
+ * decides how a container is reached. Any thread.
+ */
+public final class ExecRoutes {
+    /** Above this number, commands that have ended are forgotten, oldest first. */
+    private static final int KEPT = 1000;
+
+    private static final int ID_BYTES = 32;
+
+    /** Access to containers. It is a boundary, because containers on other nodes are reached through managers. */
+    public interface Way {
+        /**
+         * Finds a container that runs.
+         *
+         * @throws HttpFailure if there is none
+         */
+        Place find(String reference);
+
+        /**
+         * Runs a command.
+         *
+         * @throws RpcFailure if the command is refused, or the container cannot be reached
+         */
+        Conversation<ExecInput, ExecOutput> open(ExecOrder order);
+    }
+
+    /** A container, and its task. */
+    public record Place(String containerId, String taskId) {}
+
+    private final Way way;
+    private final RandomGenerator random;
+    private final Map<String, ExecSession> sessions = new LinkedHashMap<>();
+
+    /** @param random must be unguessable and thread-safe, because an id lets a client follow a command */
+    public ExecRoutes(Way way, RandomGenerator random) {
+        this.way = way;
+        this.random = random;
+    }
+
+    public void addTo(Router router) {
+        router.add("POST", "/containers/{id}/exec", exchange -> create(new ContainerHttpRequest(exchange)))
+                .add("POST", "/exec/{id}/start", exchange -> start(new ContainerHttpRequest(exchange)))
+                .add("POST", "/exec/{id}/resize", exchange -> resize(new ContainerHttpRequest(exchange)))
+                .add("GET", "/exec/{id}/json", exchange -> {
+                    var asked = new ContainerHttpRequest(exchange);
+                    asked.answer(session(asked).json());
+                });
+    }
+
+    private void create(ContainerHttpRequest asked) throws IOException {
+        var body = asked.body();
+        if (texts(body.path("Cmd")).isEmpty()) {
+            throw new HttpFailure(400, "No exec command specified");
+        }
+        if (body.path("Privileged").asBoolean()) {
+            throw new HttpFailure(
+                    403,
+                    "a command has no more privileges than its container: run a service with --privileged instead");
+        }
+        DetachKeys keys;
+        try {
+            keys = DetachKeys.of(body.path("DetachKeys").asText(""));
+        } catch (IllegalArgumentException e) {
+            throw new HttpFailure(400, String.valueOf(e.getMessage()));
+        }
+        var place = way.find(asked.id());
+        byte[] name = new byte[ID_BYTES];
+        random.nextBytes(name);
+        var id = HexFormat.of().formatHex(name);
+        var streams = new ExecSession.Streams(
+                body.path("AttachStdout").asBoolean(), body.path("AttachStderr").asBoolean());
+        keep(new ExecSession(id, place, order(id, place, body), streams, keys));
+        asked.answer(201, ContainerHttpRequest.JSON.createObjectNode().put("Id", id));
+    }
+
+    private static ExecOrder order(String id, Place place, JsonNode body) {
+        return ExecOrder.newBuilder()
+                .setExecId(id)
+                .setTask(place.taskId())
+                .addAllCommand(texts(body.path("Cmd")))
+                .addAllEnv(texts(body.path("Env")))
+                .setUser(body.path("User").asText(""))
+                .setDirectory(body.path("WorkingDir").asText(""))
+                .setInput(body.path("AttachStdin").asBoolean())
+                .setTerminal(body.path("Tty").asBoolean())
+                .setSize(size(body.path("ConsoleSize")))
+                .build();
+    }
+
+    /** As in Docker, a single string counts as a list with one element. */
+    private static List<String> texts(JsonNode json) {
+        List<String> texts = new ArrayList<>();
+        json.forEach(text -> texts.add(text.asText()));
+        return json.isTextual() ? List.of(json.asText()) : texts;
+    }
+
+    private static TerminalSize size(JsonNode rowsAndColumns) {
+        return TerminalSize.newBuilder()
+                .setRows(Math.clamp(rowsAndColumns.path(0).asLong(), 0, 0xffff))
+                .setColumns(Math.clamp(rowsAndColumns.path(1).asLong(), 0, 0xffff))
+                .build();
+    }
+
+    private void keep(ExecSession session) {
+        synchronized (sessions) {
+            var eldest = sessions.values().iterator();
+            while (sessions.size() >= KEPT && eldest.hasNext()) {
+                if (!eldest.next().runs()) {
+                    eldest.remove();
+                }
+            }
+            sessions.put(session.id(), session);
+        }
+    }
+
+    private ExecSession session(ContainerHttpRequest asked) {
+        synchronized (sessions) {
+            var session = sessions.get(asked.id());
+            if (session == null) {
+                throw new HttpFailure(404, "No such exec instance: " + asked.id());
+            }
+            return session;
+        }
+    }
+
+    private void start(ContainerHttpRequest asked) throws IOException {
+        var body = asked.body();
+        var session = session(asked);
+        if (!session.claim()) {
+            throw new HttpFailure(409, "exec command " + session.id() + " has been started already");
+        }
+        var order = session.order();
+        if (body.has("ConsoleSize")) {
+            order = order.toBuilder().setSize(size(body.path("ConsoleSize"))).build();
+        }
+        Conversation<ExecInput, ExecOutput> command;
+        try {
+            command = way.open(order);
+        } catch (RpcFailure e) {
+            session.ended(1);
+            throw new HttpFailure(e.code().httpStatus(), e.text());
+        }
+        if (body.path("Detach").asBoolean()) {
+            session.startAlone(command);
+            asked.exchange().respond(200);
+        } else {
+            session.follow(command, asked, body.path("Tty").asBoolean());
+        }
+    }
+
+    private void resize(ContainerHttpRequest asked) throws IOException {
+        var screen = LifeRoutes.screen(asked);
+        session(asked)
+                .resize(TerminalSize.newBuilder()
+                        .setRows(screen.rows())
+                        .setColumns(screen.columns())
+                        .build());
+        asked.exchange().respond(200);
+    }
+}

@@ -1,0 +1,249 @@
+package dev.muster.docker.container;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import dev.muster.api.DetachKeys;
+import dev.muster.api.ExecEnd;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOrder;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.TerminalSize;
+import dev.muster.http.Duplex;
+import dev.muster.http.HttpFailure;
+import dev.muster.rpc.Conversation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * One command, from its creation until it is forgotten. It ends when its client disconnects, unless the client detaches
+ * properly. Any thread.
+ */
+final class ExecSession {
+    private static final System.Logger LOG = System.getLogger(ExecSession.class.getName());
+    private static final int PIECE_BYTES = 32 * 1024;
+
+    /** The character that a terminal reads as the end of input. */
+    private static final byte END_OF_TRANSMISSION = 4;
+
+    private static final ExecInput LET_GO =
+            ExecInput.newBuilder().setLetGo(true).build();
+
+    /** The streams that the client wants. */
+    record Streams(boolean output, boolean errors) {}
+
+    private final String id;
+    private final ExecRoutes.Place place;
+    private final ExecOrder order;
+    private final Streams streams;
+    private final DetachKeys keys;
+    private final AtomicBoolean claimed = new AtomicBoolean();
+    private volatile Optional<Conversation<ExecInput, ExecOutput>> running = Optional.empty();
+    private volatile Optional<Integer> exitCode = Optional.empty();
+    private volatile int pid;
+
+    /** No client is attached, so the command's output is dropped. */
+    private volatile boolean left;
+
+    ExecSession(String id, ExecRoutes.Place place, ExecOrder order, Streams streams, DetachKeys keys) {
+        this.id = id;
+        this.place = place;
+        this.order = order;
+        this.streams = streams;
+        this.keys = keys;
+    }
+
+    String id() {
+        return id;
+    }
+
+    ExecOrder order() {
+        return order;
+    }
+
+    /** False if the command has been started already. */
+    boolean claim() {
+        return claimed.compareAndSet(false, true);
+    }
+
+    boolean runs() {
+        return running.isPresent();
+    }
+
+    void ended(int code) {
+        exitCode = Optional.of(code);
+        running = Optional.empty();
+    }
+
+    /** Starts the command detached, and returns when it runs. */
+    void startAlone(Conversation<ExecInput, ExecOutput> command) {
+        running = Optional.of(command);
+        try {
+            command.send(LET_GO);
+            var first = command.next();
+            while (first.isPresent()
+                    && !first.get().hasStarted()
+                    && !first.get().hasEnd()) {
+                first = command.next();
+            }
+            note(first.orElseThrow(() -> new IOException("it sent no answer")));
+            var error = first.get().getEnd().getError();
+            if (!error.isEmpty()) {
+                throw new HttpFailure(400, error);
+            }
+            Thread.ofVirtual().name("exec-alone").start(() -> awaitEnd(command));
+        } catch (IOException | HttpFailure e) {
+            running = Optional.empty();
+            command.close();
+            throw e instanceof HttpFailure refusal
+                    ? refusal
+                    : new HttpFailure(500, "the command's node has gone: " + e.getMessage());
+        }
+    }
+
+    private void awaitEnd(Conversation<ExecInput, ExecOutput> command) {
+        try (command) {
+            for (var next = command.next(); next.isPresent() && runs(); next = command.next()) {
+                note(next.get());
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the end of command {0} was not reported: {1}", id, e.getMessage());
+        } finally {
+            running = Optional.empty();
+        }
+    }
+
+    private void note(ExecOutput said) {
+        if (said.hasStarted()) {
+            pid = said.getStarted().getPid();
+        } else if (said.hasEnd()) {
+            ended(said.getEnd().getExitCode());
+        }
+    }
+
+    /**
+     * Connects the command to its client, until the command ends or the client leaves. A client that does not ask for
+     * raw output gets frames, also from a terminal.
+     */
+    void follow(Conversation<ExecInput, ExecOutput> command, ContainerHttpRequest asked, boolean raw)
+            throws IOException {
+        running = Optional.of(command);
+        try (command;
+                var client = asked.exchange().hijack(StreamFrames.contentType(asked, raw))) {
+            Thread.ofVirtual().name("exec-client").start(() -> passOn(client, command));
+            var frames = new StreamFrames(client.output(), raw);
+            for (var next = command.next(); next.isPresent(); next = command.next()) {
+                tell(next.get(), frames);
+                note(next.get());
+                if (next.get().hasEnd()) {
+                    break;
+                }
+            }
+            if (!left) {
+                client.output().flush();
+            }
+        } finally {
+            running = Optional.empty();
+        }
+    }
+
+    private void tell(ExecOutput said, StreamFrames frames) throws IOException {
+        try {
+            if (!left) {
+                say(said, frames);
+            }
+        } catch (IOException e) {
+            if (!left) {
+                throw e;
+            }
+        }
+    }
+
+    private void say(ExecOutput said, StreamFrames frames) throws IOException {
+        switch (said.getOutputCase()) {
+            case STDOUT -> {
+                if (streams.output()) {
+                    frames.write(StreamFrames.OUTPUT, said.getStdout().toByteArray());
+                }
+            }
+            case STDERR -> {
+                if (streams.errors()) {
+                    frames.write(StreamFrames.ERRORS, said.getStderr().toByteArray());
+                }
+            }
+            case END -> say(said.getEnd(), frames);
+            // A keep-alive: only sending shows whether the client is still connected.
+            case OUTPUT_NOT_SET -> frames.write(StreamFrames.OUTPUT);
+            case ID, STARTED, VOLUMES, HEAD -> {}
+        }
+    }
+
+    private static void say(ExecEnd end, StreamFrames frames) throws IOException {
+        if (!end.getError().isEmpty()) {
+            frames.write(StreamFrames.ERRORS, (end.getError() + "\r\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private void passOn(Duplex client, Conversation<ExecInput, ExecOutput> command) {
+        var piece = new byte[PIECE_BYTES];
+        try {
+            for (int n = client.input().read(piece); n >= 0; n = client.input().read(piece)) {
+                if (order.getTerminal()) {
+                    send(command, keys.typed(piece, n));
+                    if (keys.pressed()) {
+                        left = true;
+                        command.send(LET_GO);
+                        client.close();
+                        return;
+                    }
+                } else {
+                    send(command, Arrays.copyOf(piece, n));
+                }
+            }
+            if (order.getTerminal() && order.getInput()) {
+                send(command, new byte[] {END_OF_TRANSMISSION});
+            }
+            command.send(ExecInput.newBuilder().setEndOfData(true).build());
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "command {0} takes no more input: {1}", id, e.getMessage());
+        }
+    }
+
+    private void send(Conversation<ExecInput, ExecOutput> command, byte[] typed) throws IOException {
+        if (order.getInput() && typed.length > 0) {
+            command.send(
+                    ExecInput.newBuilder().setData(ByteString.copyFrom(typed)).build());
+        }
+    }
+
+    void resize(TerminalSize size) {
+        var command = running.orElseThrow(() -> new HttpFailure(409, "exec command " + id + " is not running"));
+        try {
+            command.send(ExecInput.newBuilder().setSize(size).build());
+        } catch (IOException e) {
+            throw new HttpFailure(409, "exec command " + id + " has ended");
+        }
+    }
+
+    ObjectNode json() {
+        var command = order.getCommandList();
+        var json = ContainerHttpRequest.JSON
+                .createObjectNode()
+                .put("ID", id)
+                .put("Running", runs())
+                .put("ExitCode", exitCode.orElse(null));
+        var process =
+                json.putObject("ProcessConfig").put("tty", order.getTerminal()).put("entrypoint", command.getFirst());
+        command.subList(1, command.size()).forEach(process.putArray("arguments")::add);
+        process.put("privileged", false).put("user", order.getUser());
+        return json.put("OpenStdin", order.getInput())
+                .put("OpenStderr", streams.errors())
+                .put("OpenStdout", streams.output())
+                .put("CanRemove", !runs() && exitCode.isPresent())
+                .put("ContainerID", place.containerId())
+                .put("DetachKeys", "")
+                .put("Pid", pid);
+    }
+}

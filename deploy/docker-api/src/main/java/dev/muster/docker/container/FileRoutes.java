@@ -1,0 +1,179 @@
+package dev.muster.docker.container;
+
+import dev.muster.http.HttpFailure;
+import dev.muster.tar.TarWriter;
+import dev.muster.worker.container.ContainerFailure;
+import dev.muster.worker.container.ContainerFailure.Kind;
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.container.TaskContainer;
+import dev.muster.worker.files.ImageDifference;
+import dev.muster.worker.files.Place;
+import dev.muster.worker.files.TreeReader;
+import dev.muster.worker.files.TreeWriter;
+import dev.muster.worker.mount.MountFailure;
+import dev.muster.worker.mount.MountTable;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * The files of a container, as archives.
+ *
+ * @param pid the id of a process that sees the files
+ */
+record FileRoutes(Containers containers, TaskContainer container, int pid) {
+    private static final String ARCHIVE = "application/x-tar";
+    private static final String STATUS = "X-Docker-Container-Path-Stat";
+    private static final int BUFFER_BYTES = 64 * 1024;
+    private static final int GZIP = 0x1f8b;
+
+    /** One of the methods below. */
+    interface Route {
+        void answer(FileRoutes files, ContainerHttpRequest asked) throws IOException;
+    }
+
+    static ContainerApi.Answer of(Containers containers, Route route) {
+        return asked -> containers.withFiles(
+                asked.id(), (container, pid) -> route.answer(new FileRoutes(containers, container, pid), asked));
+    }
+
+    private Path root() {
+        return Path.of("/proc/" + pid + "/root");
+    }
+
+    private static String path(ContainerHttpRequest asked) {
+        var path = asked.text("path");
+        if (path.isEmpty()) {
+            throw new HttpFailure(400, "bad parameter: 'path' cannot be empty");
+        }
+        return path.startsWith("/") ? path : "/" + path;
+    }
+
+    /** Adds the file's status to the response, because clients read it before the content. */
+    private Place found(ContainerHttpRequest asked, String path) throws IOException {
+        var place = Place.find(root(), path)
+                .orElseThrow(() -> new ContainerFailure(
+                        Kind.NOT_FOUND, "Could not find the file " + path + " in container " + container.id()));
+        var status = place.status().orElseThrow();
+        var json = ContainerHttpRequest.JSON
+                .createObjectNode()
+                .put("name", name(path))
+                .put("size", status.size())
+                .put("mode", status.goMode())
+                .put("mtime", status.modified().toString())
+                .put("linkTarget", place.name().equals(".") ? "" : Place.target(root(), path));
+        asked.exchange()
+                .responseHeader(
+                        STATUS, Base64.getEncoder().encodeToString(ContainerHttpRequest.JSON.writeValueAsBytes(json)));
+        return place;
+    }
+
+    /** The last element of a path; {@code .} if the path ends with that. */
+    private static String name(String path) {
+        if (path.endsWith("/.")) {
+            return ".";
+        }
+        var name = Path.of(path).getFileName();
+        return name == null ? "/" : name.toString();
+    }
+
+    void status(ContainerHttpRequest asked) throws IOException {
+        try (var _ = found(asked, path(asked))) {
+            asked.exchange().respond(200);
+        }
+    }
+
+    void read(ContainerHttpRequest asked) throws IOException {
+        var path = path(asked);
+        try (var place = found(asked, path)) {
+            var name = name(path);
+            send(asked, place, name.equals("/") ? "." : name, Path.of(path), Set.of(), "archive-path");
+        }
+    }
+
+    void export(ContainerHttpRequest asked) throws IOException {
+        try (var root = Place.find(root(), "/").orElseThrow()) {
+            send(asked, root, "", Path.of("/"), MountTable.pointsOf(pid), "export");
+        }
+    }
+
+    /** A failure leaves the response without its end, so that no client takes a part for the whole archive. */
+    private void send(
+            ContainerHttpRequest asked, Place place, String entry, Path inside, Set<Path> mounted, String event)
+            throws IOException {
+        var out = new BufferedOutputStream(asked.exchange().stream(200, ARCHIVE), BUFFER_BYTES);
+        var writer = new TarWriter(out);
+        new TreeReader(writer, mounted).add(place, entry, inside);
+        writer.end();
+        containers.events(container).tell(event);
+        out.close();
+    }
+
+    void write(ContainerHttpRequest asked) throws IOException {
+        var path = path(asked);
+        try (var _ = Place.find(root(), path + "/.")
+                .orElseThrow(() -> new ContainerFailure(
+                        Kind.NOT_FOUND, "Could not find the directory " + path + " in container " + container.id()))) {
+            new TreeWriter(root(), path, asked.is("copyUIDGID") ? Optional.of(user()) : Optional.empty())
+                    .write(unpacked(asked.exchange().body()));
+            containers.events(container).tell("extract-to-dir");
+            asked.exchange().respond(200);
+        } catch (MountFailure e) {
+            throw new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));
+        } catch (FileSystemException e) {
+            var reason = String.valueOf(e.getReason());
+            throw new ContainerFailure(
+                    reason.contains("Read-only") ? Kind.FORBIDDEN : Kind.INVALID,
+                    "cannot write into " + path + " of container " + container.id() + ": " + reason);
+        }
+    }
+
+    /** Clients may compress what they send. */
+    private static InputStream unpacked(InputStream body) throws IOException {
+        var archive = new BufferedInputStream(body, BUFFER_BYTES);
+        archive.mark(2);
+        int beginning = (archive.read() << 8) | archive.read();
+        archive.reset();
+        return beginning == GZIP ? new BufferedInputStream(new GZIPInputStream(archive), BUFFER_BYTES) : archive;
+    }
+
+    /** The user that the container's first process runs as. */
+    private TreeWriter.Owner user() throws IOException {
+        int uid = 0;
+        int gid = 0;
+        for (var line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
+            var words = line.split("\\s+", 3);
+            if (words[0].equals("Uid:")) {
+                uid = Integer.parseInt(words[1]);
+            } else if (words[0].equals("Gid:")) {
+                gid = Integer.parseInt(words[1]);
+            }
+        }
+        return new TreeWriter.Owner(uid, gid);
+    }
+
+    void changes(ContainerHttpRequest asked) throws IOException {
+        var json = ContainerHttpRequest.JSON.createArrayNode();
+        for (var change :
+                ImageDifference.of(containers.node().runtime().disk(container.id()), MountTable.pointsOf(pid))) {
+            json.addObject().put("Path", change.path().toString()).put("Kind", number(change.kind()));
+        }
+        asked.answer(json);
+    }
+
+    private static int number(ImageDifference.Kind kind) {
+        return switch (kind) {
+            case MODIFIED -> 0;
+            case ADDED -> 1;
+            case DELETED -> 2;
+        };
+    }
+}

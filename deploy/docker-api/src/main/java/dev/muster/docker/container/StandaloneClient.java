@@ -1,0 +1,112 @@
+package dev.muster.docker.container;
+
+import dev.muster.api.DetachKeys;
+import dev.muster.api.LogStream;
+import dev.muster.http.Duplex;
+import dev.muster.worker.container.ContainerFailure;
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.container.Standalone;
+import dev.muster.worker.container.TaskContainer;
+import dev.muster.worker.log.LogQuery;
+import dev.muster.worker.log.OutputTap;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A client that is attached to a stand-alone container, perhaps before its start: it gets the output of one run byte
+ * for byte, and its input goes to the container. The container keeps running when the client disconnects.
+ */
+record StandaloneClient(Containers containers, TaskContainer container, Standalone own, ContainerHttpRequest asked) {
+    private static final System.Logger LOG = System.getLogger(StandaloneClient.class.getName());
+    private static final int PIECE_BYTES = 32 * 1024;
+    private static final Duration PULSE = Duration.ofSeconds(2);
+
+    void serve() throws IOException, InterruptedException {
+        boolean raw = container.spec().getTty();
+        try (var output = own.output();
+                var client = asked.exchange().hijack(StreamFrames.contentType(asked, raw))) {
+            containers.events(container).tell("attach");
+            var frames = new StreamFrames(client.output(), raw);
+            if (asked.is("logs")) {
+                var past = new LogQuery(
+                        asked.is("stdout"),
+                        asked.is("stderr"),
+                        false,
+                        OptionalLong.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+                containers.node().logs().read(container.id(), past, line -> LogRoute.write(frames, line));
+            }
+            if (asked.is("stream") && !(asked.is("logs") && container.state() == TaskContainer.State.EXITED)) {
+                // Use a platform thread: it blocks in the kernel while the process does not read.
+                var listener = Thread.ofPlatform()
+                        .daemon()
+                        .name("attached-client")
+                        .start(() -> listen(client, frames, output));
+                try {
+                    tell(output, frames);
+                } finally {
+                    listener.interrupt();
+                }
+            }
+            client.output().flush();
+        }
+    }
+
+    private void tell(OutputTap output, StreamFrames frames) throws IOException, InterruptedException {
+        for (var piece = output.next(); piece.isPresent(); piece = output.next()) {
+            boolean errors = piece.get().stream() == LogStream.LOG_STDERR;
+            if (asked.is(errors ? "stderr" : "stdout")) {
+                frames.write(
+                        errors ? StreamFrames.ERRORS : StreamFrames.OUTPUT,
+                        piece.get().bytes().toByteArray());
+            }
+        }
+    }
+
+    /** Ends the output when the client disconnects. After the end of its input, only sending can detect that. */
+    private void listen(Duplex client, StreamFrames frames, OutputTap output) {
+        try (output) {
+            boolean stays = passOn(client);
+            while (stays && !Thread.interrupted()) {
+                LockSupport.parkNanos(PULSE.toNanos());
+                frames.write(StreamFrames.OUTPUT);
+            }
+        } catch (IOException | InterruptedException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "a client of container {0} has left: {1}",
+                    container.id(),
+                    e.getMessage());
+        }
+    }
+
+    /** False if the client has typed the keys to detach. */
+    private boolean passOn(Duplex client) throws IOException, InterruptedException {
+        if (!asked.is("stdin") || !container.spec().getOpenStdin()) {
+            client.input().transferTo(OutputStream.nullOutputStream());
+            return true;
+        }
+        var keys = DetachKeys.of(asked.text("detachKeys"));
+        var piece = new byte[PIECE_BYTES];
+        try (var input = StandardInput.at(own.input(), container)) {
+            own.endInput();
+            for (int n = client.input().read(piece); n >= 0; n = client.input().read(piece)) {
+                var typed = container.spec().getTty() ? keys.typed(piece, n) : Arrays.copyOf(piece, n);
+                input.write(typed, typed.length);
+                if (keys.pressed()) {
+                    containers.events(container).tell("detach");
+                    return false;
+                }
+            }
+        } catch (ContainerFailure e) {
+            LOG.log(System.Logger.Level.DEBUG, "the container has ended before it got its input: {0}", e.getMessage());
+        }
+        return true;
+    }
+}

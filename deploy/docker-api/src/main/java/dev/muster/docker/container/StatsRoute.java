@@ -1,0 +1,144 @@
+package dev.muster.docker.container;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.container.TaskContainer;
+import dev.muster.worker.runtime.ContainerStats;
+import dev.muster.worker.usage.HostUsage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reports a container's resource usage, once or every second. Each response has the current and the previous sample,
+ * from which clients compute the CPU percentage.
+ */
+final class StatsRoute {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final ContainerStats NOTHING =
+            new ContainerStats(Duration.ZERO, ContainerStats.CpuDetails.NONE, 0, 0, 0, 0, List.of());
+    private static final Look NO_LOOK =
+            new Look(Instant.EPOCH, Optional.empty(), new HostUsage.Processors(Duration.ZERO, 0));
+
+    private final Containers containers;
+    private final HostUsage host;
+
+    StatsRoute(Containers containers, HostUsage host) {
+        this.containers = containers;
+        this.host = host;
+    }
+
+    /** One sample. {@code used} is empty if the container is not running. */
+    private record Look(Instant time, Optional<ContainerStats> used, HostUsage.Processors processors) {}
+
+    private Look look(TaskContainer container) {
+        return new Look(
+                containers.node().clock().instant(),
+                containers.node().runtime().stats(container.id()),
+                host.processors());
+    }
+
+    void stats(ContainerHttpRequest asked) throws IOException, InterruptedException {
+        var container = containers.get(asked.id());
+        boolean stream = asked.text("stream").isEmpty() || asked.is("stream");
+        asked.endWithClient();
+        var before = Optional.<Look>empty();
+        if (!stream) {
+            if (!asked.is("one-shot") && container.runs()) {
+                before = Optional.of(look(container));
+                pause();
+            }
+            asked.answer(json(container, before, look(container)));
+            return;
+        }
+        try (OutputStream out = asked.exchange().stream(200, "application/json")) {
+            while (true) {
+                var now = look(container);
+                out.write(ContainerHttpRequest.JSON.writeValueAsBytes(json(container, before, now)));
+                out.write('\n');
+                out.flush();
+                if (now.used().isEmpty()) {
+                    return;
+                }
+                before = Optional.of(now);
+                pause();
+            }
+        }
+    }
+
+    /** Only an interrupt ends the pause early. */
+    private static void pause() throws InterruptedException {
+        var _ = new CountDownLatch(1).await(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private ObjectNode json(TaskContainer container, Optional<Look> before, Look now) {
+        var json = ContainerHttpRequest.JSON
+                .createObjectNode()
+                .put("id", container.id())
+                .put("name", "/" + container.name())
+                .put("read", now.time().toString())
+                .put("preread", before.map(look -> look.time().toString()).orElse("0001-01-01T00:00:00Z"));
+        // Scripts index these fields without checking, so they are always there.
+        var used = now.used().orElse(NOTHING);
+        json.put("num_procs", 0).putObject("storage_stats");
+        json.putObject("pids_stats").put("current", used.pids()).put("limit", used.pidsLimit());
+        json.set("blkio_stats", disks(used));
+        json.set("memory_stats", memory(used, now.used().isPresent() ? host.memoryBytes() : 0));
+        json.set("cpu_stats", processors(now));
+        json.set("precpu_stats", processors(before.orElse(NO_LOOK)));
+        if (now.used().isPresent() && container.pid() > 0) {
+            json.set("networks", NetworkTraffic.of(container.pid()));
+        }
+        return json;
+    }
+
+    private static ObjectNode processors(Look look) {
+        var json = ContainerHttpRequest.JSON.createObjectNode();
+        var used = look.used().orElse(NOTHING);
+        json.putObject("cpu_usage")
+                .put("total_usage", used.cpuTime().toNanos())
+                .put("usage_in_kernelmode", used.cpu().kernel().toNanos())
+                .put("usage_in_usermode", used.cpu().user().toNanos());
+        json.putObject("throttling_data")
+                .put("periods", used.cpu().periods())
+                .put("throttled_periods", used.cpu().throttledPeriods())
+                .put("throttled_time", used.cpu().throttled().toNanos());
+        return json.put("system_cpu_usage", look.processors().time().toNanos())
+                .put("online_cpus", look.processors().number());
+    }
+
+    /** @param all reported as the limit if there is no lower one */
+    private static ObjectNode memory(ContainerStats used, long all) {
+        long limit = used.memoryLimitBytes() == 0 ? all : Math.min(used.memoryLimitBytes(), all);
+        var json = ContainerHttpRequest.JSON
+                .createObjectNode()
+                .put("usage", used.memoryBytes())
+                .put("limit", limit);
+        // The reported usage already excludes reclaimable cache.
+        json.putObject("stats").put("inactive_file", 0).put("cache", 0);
+        return json;
+    }
+
+    private static ObjectNode disks(ContainerStats used) {
+        var json = ContainerHttpRequest.JSON.createObjectNode();
+        var bytes = json.putArray("io_service_bytes_recursive");
+        for (var disk : used.disks()) {
+            bytes.addObject()
+                    .put("major", disk.major())
+                    .put("minor", disk.minor())
+                    .put("op", "read")
+                    .put("value", disk.readBytes());
+            bytes.addObject()
+                    .put("major", disk.major())
+                    .put("minor", disk.minor())
+                    .put("op", "write")
+                    .put("value", disk.writtenBytes());
+        }
+        return json;
+    }
+}

@@ -1,0 +1,235 @@
+package dev.muster.docker.image;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.ImageReference;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.http.Exchange;
+import dev.muster.http.HttpFailure;
+import dev.muster.http.Router;
+import dev.muster.worker.event.HostEvents;
+import dev.muster.worker.image.ImageArchive;
+import dev.muster.worker.image.ImageFailure;
+import dev.muster.worker.image.PullProgress;
+import dev.muster.worker.image.PulledImage;
+import dev.muster.worker.image.PushedImage;
+import dev.muster.worker.image.UserImages;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Image transfers to and from this node: {@code docker pull}, {@code push}, {@code save}, {@code load} and
+ * {@code import}.
+ */
+public final class DockerTransfers {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int SHORT_ID = 12;
+
+    private final UserImages images;
+    private final HostEvents events;
+
+    public DockerTransfers(UserImages images, HostEvents events) {
+        this.events = events;
+        this.images = images;
+    }
+
+    public void addTo(Router router) {
+        router.add("POST", "/images/create", this::create)
+                .add("POST", "/images/load", this::load)
+                .add("POST", "/images/{name...}/push", this::push)
+                .add("GET", "/images/get", exchange -> save(exchange, exchange.queryAll("names")))
+                .add(
+                        "GET",
+                        "/images/{name...}/get",
+                        exchange -> save(exchange, List.of(exchange.pathParameter("name"))));
+    }
+
+    private void create(Exchange exchange) throws IOException {
+        if (!new DockerRequest(exchange).query("fromImage").isEmpty()) {
+            pull(exchange);
+        } else {
+            importFiles(exchange);
+        }
+    }
+
+    private void pull(Exchange exchange) throws IOException {
+        DockerRequest request = new DockerRequest(exchange);
+        String name = request.query("fromImage");
+        String tag = request.query("tag");
+        String auth = request.registryAuth();
+        ProgressStream.serve(exchange, messages -> {
+            ImageReference ref = DockerImages.reference(name, tag);
+            List<ImageReference> wanted =
+                    hasTag(name) || !tag.isEmpty() ? List.of(ref) : images.tagsAtRegistry(ref, auth);
+            for (ImageReference each : wanted) {
+                pull(each, request.query("platform"), auth, messages);
+            }
+        });
+    }
+
+    /** Whether the name has a tag or a digest. */
+    private static boolean hasTag(String name) {
+        return name.indexOf('@') >= 0 || name.lastIndexOf(':') > name.lastIndexOf('/');
+    }
+
+    private void pull(ImageReference ref, String platform, String auth, ProgressStream messages)
+            throws InterruptedException {
+        Set<String> begun = ConcurrentHashMap.newKeySet();
+        PullProgress progress = (layer, phase, done, total) -> {
+            String id = shortId(layer);
+            if (begun.isEmpty() && begun.add("")) {
+                messages.say(JSON.createObjectNode()
+                        .put("status", "Pulling from " + ref.repository())
+                        .put("id", ref.reference()));
+            }
+            if (phase != PullProgress.Phase.PRESENT && begun.add(id)) {
+                messages.status(id, "Pulling fs layer");
+            }
+            switch (phase) {
+                case PRESENT -> messages.status(id, "Already exists");
+                case DOWNLOADING -> messages.count(id, "Downloading", done, total);
+                case DOWNLOADED -> messages.status(id, "Download complete");
+                case UNPACKED -> messages.status(id, "Pull complete");
+            }
+        };
+        PulledImage pulled = images.pull(ref, platform, auth, progress);
+        events.image("pull", ref.familiar(), ref.familiarName());
+        messages.status("Digest: " + pulled.digest());
+        messages.status((pulled.news() ? "Status: Downloaded newer image for " : "Status: Image is up to date for ")
+                + ref.familiar());
+    }
+
+    private static String shortId(String digest) {
+        int start = digest.indexOf(':') + 1;
+        return digest.substring(start, start + SHORT_ID);
+    }
+
+    private void push(Exchange exchange) throws IOException {
+        DockerRequest request = new DockerRequest(exchange);
+        String name = exchange.pathParameter("name");
+        String tag = request.query("tag");
+        String auth = request.registryAuth();
+        ProgressStream.serve(exchange, messages -> {
+            ImageReference ref = DockerImages.reference(name, tag);
+            if (ref.tag().isEmpty()) {
+                throw new HttpFailure(400, "cannot push a digest reference");
+            }
+            List<ImageReference> wanted = hasTag(name) || !tag.isEmpty() ? List.of(ref) : images.tags(ref);
+            if (wanted.isEmpty()) {
+                throw new HttpFailure(404, "An image does not exist locally with the tag: " + ref.familiarName());
+            }
+            for (ImageReference each : wanted) {
+                push(each, auth, messages);
+            }
+        });
+    }
+
+    private void push(ImageReference ref, String auth, ProgressStream messages) throws InterruptedException {
+        // Fails before the response starts if this node does not have the image.
+        images.find(ref.toString());
+        messages.status("The push refers to repository [" + ref.name() + "]");
+        PushedImage pushed = images.push(ref, auth, (layer, phase, done, total) -> {
+            String id = shortId(layer);
+            switch (phase) {
+                case PRESENT -> messages.status(id, "Layer already exists");
+                case DOWNLOADING -> messages.count(id, "Pushing", done, total);
+                case DOWNLOADED, UNPACKED -> messages.status(id, "Pushed");
+            }
+        });
+        events.image("push", ref.familiar(), ref.familiarName());
+        if (pushed.ofIndex()) {
+            messages.status("Only the image for this node was pushed: it does not have those for other platforms");
+        }
+        String tag = ref.tag().orElse("latest");
+        messages.status(tag + ": digest: " + pushed.digest() + " size: " + pushed.bytes());
+        ObjectNode result = JSON.createObjectNode();
+        result.putObject("progressDetail");
+        result.putObject("aux").put("Tag", tag).put("Digest", pushed.digest()).put("Size", pushed.bytes());
+        messages.say(result);
+    }
+
+    private void load(Exchange exchange) throws IOException {
+        boolean quiet = new DockerRequest(exchange).isOn("quiet");
+        // Docker's clients look for the error of a load among its messages.
+        ProgressStream.serve(exchange, false, messages -> {
+            PullProgress progress = quiet
+                    ? PullProgress.ignored()
+                    : (layer, phase, done, total) -> {
+                        if (phase == PullProgress.Phase.DOWNLOADING) {
+                            messages.count(shortId(layer), "Loading layer", done, total);
+                        }
+                    };
+            List<String> loaded = received(exchange, () -> images.load(exchange.body(), progress));
+            for (String name : loaded) {
+                events.image("load", name, name);
+                String what = name.startsWith("sha256:") ? "Loaded image ID: " : "Loaded image: ";
+                messages.say(JSON.createObjectNode().put("stream", what + name + "\n"));
+            }
+        });
+    }
+
+    /** Consumes the body of a request. */
+    @FunctionalInterface
+    private interface Receiving<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * A client reads the response only after it has sent everything, so the body of a refused request is still read to
+     * its end.
+     */
+    private static <T> T received(Exchange exchange, Receiving<T> work) throws IOException, InterruptedException {
+        try {
+            return work.run();
+        } catch (ImageFailure e) {
+            exchange.body().transferTo(OutputStream.nullOutputStream());
+            throw e;
+        }
+    }
+
+    private void importFiles(Exchange exchange) throws IOException {
+        DockerRequest request = new DockerRequest(exchange);
+        String source = request.query("fromSrc");
+        if (!source.equals("-")) {
+            throw new HttpFailure(
+                    source.isEmpty() ? 400 : 501,
+                    source.isEmpty()
+                            ? "fromImage or fromSrc must say which image is wanted"
+                            : "the daemon fetches no files: get " + source
+                                    + " yourself, as in `curl -L URL | docker import" + " - NAME`");
+        }
+        String repository = request.query("repo");
+        ProgressStream.serve(exchange, messages -> {
+            String id = received(exchange, () -> {
+                Optional<ImageReference> name = repository.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(DockerImages.reference(repository, request.query("tag")));
+                return images.importFiles(
+                        exchange.body(),
+                        name,
+                        request.query("platform"),
+                        request.query("message"),
+                        exchange.queryAll("changes"));
+            });
+            events.image("import", id, id);
+            messages.status(id);
+        });
+    }
+
+    private void save(Exchange exchange, List<String> names) throws IOException {
+        if (names.isEmpty()) {
+            throw new HttpFailure(400, "names must say which images are wanted");
+        }
+        try (ImageArchive archive = ImageAnswers.ask(() -> images.save(names))) {
+            OutputStream out = exchange.stream(200, "application/x-tar");
+            archive.writeTo(out);
+            // Closed only on success: otherwise a truncated archive would look complete.
+            out.close();
+            names.forEach(name -> events.image("save", name, name));
+        }
+    }
+}

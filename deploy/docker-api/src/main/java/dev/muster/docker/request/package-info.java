@@ -1,0 +1,9 @@
+/**
+ * What all routes of Docker's API share: versions, parameters, filters.
+ *
+ * <p>May depend on {@code form} and {@code dev.muster.http}. Start reading at {@code DockerRequest}.
+ */
+@NullMarked
+package dev.muster.docker.request;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package dev.muster.docker.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.muster.api.ContainerRequest;
+import dev.muster.api.ExecEnd;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.Filter;
+import dev.muster.api.ResponseHead;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.HttpFailure;
+import dev.muster.http.UserRole;
+import dev.muster.manager.access.AskedExchange;
+import dev.muster.rpc.LocalConversation;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The test plays the node. */
+@Timeout(20)
+class ContainerRelayTest {
+    private final LocalConversation.Pair<ExecInput, ExecOutput> both = LocalConversation.open();
+
+    @Test
+    void aRequestSaysWhoAsksAndWhat() {
+        var exchange = new AskedExchange("POST", "/containers/web/stop?t=3", Map.of(), "")
+                .by(new HttpCaller("ann", UserRole.OPERATOR, "192.0.2.1"))
+                .at("/containers/web/stop", Map.of(DockerRequest.API_VERSION, "1.51"));
+        assertThat(ContainerRelay.request(exchange, "/containers/c1/stop"))
+                .isEqualTo(ContainerRequest.newBuilder()
+                        .setMethod("POST")
+                        .setPath("/containers/c1/stop")
+                        .addQuery(Filter.newBuilder().setKey("t").addValues("3"))
+                        .setApiVersion("1.51")
+                        .setCaller("ann")
+                        .setRole("operator")
+                        .setAddress("192.0.2.1")
+                        .build());
+    }
+
+    @Test
+    void theBodyGoesThereAndTheAnswerComesBack() throws IOException {
+        var exchange = new AskedExchange("PUT", "/", Map.of(), "content");
+        Thread.ofVirtual().start(() -> {
+            try {
+                var said = both.answering().next().orElseThrow().getData();
+                var head = ResponseHead.newBuilder()
+                        .setStatus(201)
+                        .setContentType("text/plain")
+                        .putHeaders(
+                                "Ended",
+                                "" + both.answering().next().orElseThrow().getEndOfData())
+                        .setBody(said.concat(ByteString.copyFromUtf8(" taken")));
+                both.answering().send(ExecOutput.newBuilder().setHead(head).build());
+                both.answering().send(ExecOutput.getDefaultInstance());
+                both.answering()
+                        .send(ExecOutput.newBuilder()
+                                .setEnd(ExecEnd.getDefaultInstance())
+                                .build());
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+        ContainerRelay.run(exchange, both.asking());
+        assertThat(exchange.status()).isEqualTo(201);
+        assertThat(exchange.answer()).isEqualTo("content taken");
+        assertThat(exchange.answeredHeader("Ended")).isEqualTo("true");
+    }
+
+    @Test
+    void whyANodeCannotBeReachedIsTold() throws IOException {
+        both.answering()
+                .send(ExecOutput.newBuilder()
+                        .setEnd(ExecEnd.newBuilder().setExitCode(1).setError("node w1 is not available"))
+                        .build());
+        assertThatThrownBy(() -> ContainerRelay.run(new AskedExchange(), both.asking()))
+                .isInstanceOf(HttpFailure.class)
+                .hasMessage("the container cannot be reached: node w1 is not available");
+    }
+}
