@@ -9,7 +9,7 @@ import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.assembly.ManagerFactory;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.control.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.recovery.ManagerRecovery;
 import dev.muster.manager.state.ClusterState;

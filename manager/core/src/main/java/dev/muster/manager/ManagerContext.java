@@ -1,7 +1,7 @@
 package dev.muster.manager;
 
 import dev.muster.api.TimeAndRandomness;
-import dev.muster.manager.control.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.EventLoopGroup;
 import java.util.Optional;

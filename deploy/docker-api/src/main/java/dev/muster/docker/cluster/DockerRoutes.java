@@ -9,7 +9,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.access.Visible;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import dev.muster.api.Filter;
 import dev.muster.api.Ipam;
 import dev.muster.api.Network;
 import dev.muster.api.PredefinedNetwork;
-import dev.muster.manager.control.Networks;
+import dev.muster.manager.control.network.Networks;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -27,7 +27,7 @@ import dev.muster.http.RpcRoutes;
 import dev.muster.manager.access.CallAudit;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;

@@ -8,7 +8,7 @@ import dev.muster.api.TimeAndRandomness;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.state.StateBounds;

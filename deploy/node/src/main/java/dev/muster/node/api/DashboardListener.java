@@ -5,7 +5,7 @@ import dev.muster.api.NodeDescription;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.HttpServer;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.control.MetricsTokens;
+import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.dashboard.Dashboard;
 import dev.muster.manager.dashboard.DashboardContext;
 import dev.muster.manager.dashboard.FailureWatch;

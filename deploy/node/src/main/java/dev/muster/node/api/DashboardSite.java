@@ -5,7 +5,7 @@ import dev.muster.api.DashboardResponse;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.trust.TrustFailure;

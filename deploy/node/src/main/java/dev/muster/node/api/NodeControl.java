@@ -21,7 +21,7 @@ import dev.muster.api.VersionRequest;
 import dev.muster.api.VersionResponse;
 import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.ManagerNode;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;

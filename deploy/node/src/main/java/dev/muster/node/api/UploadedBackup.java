@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.rpc.Requests;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.muster.node.host;
 
-import dev.muster.manager.control.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.worker.image.DigestResolver;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;

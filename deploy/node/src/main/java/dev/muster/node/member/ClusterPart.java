@@ -8,7 +8,7 @@ import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.node.host.Host;
 import dev.muster.pki.IdentitySeal;
 import dev.muster.pki.NodeIdentity;

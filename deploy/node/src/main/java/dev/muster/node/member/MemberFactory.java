@@ -6,7 +6,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.assembly.NewCluster;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.recovery.ManagerRecovery;
 import dev.muster.manager.settings.ClusterSettings;

@@ -1,7 +1,7 @@
 package dev.muster.node.member;
 
 import dev.muster.api.LocalNodeState;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

@@ -5,7 +5,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import java.time.Duration;
 
 /**

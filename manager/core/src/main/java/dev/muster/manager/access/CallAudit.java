@@ -10,7 +10,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
 import dev.muster.manager.access.AuditedRoute.Recorded;
-import dev.muster.manager.control.Audit;
+import dev.muster.manager.control.user.Audit;
 import dev.muster.manager.write.AuditLog;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.RpcFailure;

@@ -8,7 +8,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.UserRole;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.difference.Differences;
 import dev.muster.rpc.RpcCode;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.muster.api.ServiceCounts;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
 import dev.muster.api.UpdateStatus;
-import dev.muster.manager.control.Counts;
+import dev.muster.manager.control.service.Counts;
 import dev.muster.manager.scheduler.WaitingReason;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.metrics.Families;

@@ -7,7 +7,7 @@ import dev.muster.api.TimeAndRandomness;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
-import dev.muster.manager.control.ClusterSpecCheck;
+import dev.muster.manager.control.node.ClusterSpecCheck;
 import dev.muster.manager.raft.BackupFile;
 import dev.muster.manager.raft.KeyRing;
 import dev.muster.manager.raft.MemberFile;

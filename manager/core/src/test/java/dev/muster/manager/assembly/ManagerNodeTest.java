@@ -31,7 +31,7 @@ import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.access.AnonymousLimits;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.pki.Enrollment;
 import dev.muster.pki.EnrollmentFailure;
 import dev.muster.pki.ManagerChannel;

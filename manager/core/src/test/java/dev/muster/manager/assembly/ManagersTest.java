@@ -16,7 +16,7 @@ import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerSuperseded;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.recovery.ManagerRecovery;
 import java.nio.file.Path;
 import java.util.List;

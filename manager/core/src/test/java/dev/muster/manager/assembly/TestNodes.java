@@ -18,7 +18,7 @@ import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
-import dev.muster.manager.control.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.pki.Enrollment;
 import dev.muster.pki.NodeIdentity;

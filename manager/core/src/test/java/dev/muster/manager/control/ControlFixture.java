@@ -22,7 +22,9 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
-import dev.muster.manager.control.ImageResolver.Resolution;
+import dev.muster.manager.control.container.ExecSource;
+import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
@@ -44,16 +46,16 @@ import java.util.function.UnaryOperator;
 
 /** A control API over the real reducer and a log in memory; registries are a map. */
 public final class ControlFixture {
-    static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    static final String MANAGER = "0manager";
-    static final String WORKER = "0worker";
+    public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    public static final String MANAGER = "0manager";
+    public static final String WORKER = "0worker";
 
     public Instant now = NOW;
-    final LocalLog log = new LocalLog(new ClusterStates());
-    final Map<String, Resolution> registry = new HashMap<>();
-    final List<String> asked = new ArrayList<>();
+    public final LocalLog log = new LocalLog(new ClusterStates());
+    public final Map<String, Resolution> registry = new HashMap<>();
+    public final List<String> asked = new ArrayList<>();
     /** Where commands go that are run in containers. */
-    final AtomicReference<ExecSource> node = new AtomicReference<>(_ -> {
+    public final AtomicReference<ExecSource> node = new AtomicReference<>(_ -> {
         throw new IllegalStateException("nothing is to run");
     });
 
@@ -94,7 +96,7 @@ public final class ControlFixture {
                 .create(node(WORKER, "w1", NodeRole.ROLE_WORKER)));
     }
 
-    static Node node(String id, String hostname, NodeRole role) {
+    public static Node node(String id, String hostname, NodeRole role) {
         var node = Node.newBuilder()
                 .setId(id)
                 .setRole(role)
@@ -114,7 +116,7 @@ public final class ControlFixture {
     }
 
     /** What loops and agents would do. */
-    void change(UnaryOperator<ChangeSetBuilder> change) {
+    public void change(UnaryOperator<ChangeSetBuilder> change) {
         var result = log.propose(change.apply(new ChangeSetBuilder(NOW, "test")).build());
         if (!result.accepted()) {
             throw new AssertionError(result.message());
@@ -134,13 +136,13 @@ public final class ControlFixture {
                         .setContainer(ContainerSpec.newBuilder().setImage(image)));
     }
 
-    Service service(ServiceSpec.Builder spec) {
+    public Service service(ServiceSpec.Builder spec) {
         return control.services()
                 .create(CreateServiceRequest.newBuilder().setSpec(spec).build())
                 .getService();
     }
 
-    Network network(String name) {
+    public Network network(String name) {
         return control.networks()
                 .create(CreateNetworkRequest.newBuilder()
                         .setSpec(NetworkSpec.newBuilder()
@@ -150,14 +152,14 @@ public final class ControlFixture {
     }
 
     /** What published ports lead into, as each cluster has it from its beginning. */
-    void ingress() {
+    public void ingress() {
         var spec = NetworkSpec.newBuilder().setIngress(true);
         spec.getAnnotationsBuilder().setName("ingress");
         control.networks()
                 .create(CreateNetworkRequest.newBuilder().setSpec(spec).build());
     }
 
-    Secret secret(String name) {
+    public Secret secret(String name) {
         var request = CreateSecretRequest.newBuilder();
         request.getSpecBuilder()
                 .setData(ByteString.copyFromUtf8("s3cret"))
@@ -166,7 +168,7 @@ public final class ControlFixture {
         return control.secrets().create(request.build()).getSecret();
     }
 
-    Config config(String name) {
+    public Config config(String name) {
         var request = CreateConfigRequest.newBuilder();
         request.getSpecBuilder()
                 .setData(ByteString.copyFromUtf8("text"))
@@ -176,7 +178,7 @@ public final class ControlFixture {
     }
 
     /** The last change set, as the names of what it wrote. */
-    List<String> lastChanges() {
+    public List<String> lastChanges() {
         return log.entries().getLast().getChangeSets(0).getChangesList().stream()
                 .map(change -> change.getAction() + " "
                         + (change.hasObject()

@@ -13,6 +13,7 @@ import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateConfigRequest;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;

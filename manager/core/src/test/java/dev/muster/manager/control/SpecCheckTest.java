@@ -21,6 +21,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateConfig;
 import dev.muster.api.check.NetworkSpecCheck;
 import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.manager.control.service.ConstraintCheck;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

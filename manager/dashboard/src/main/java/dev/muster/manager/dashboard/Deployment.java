@@ -7,7 +7,7 @@ import dev.muster.api.StackAction;
 import dev.muster.api.StackVariables;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.PlanView;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;

@@ -8,7 +8,7 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogText;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.LogSearch;
 import java.io.BufferedWriter;
 import java.io.IOException;

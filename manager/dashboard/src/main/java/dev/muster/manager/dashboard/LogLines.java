@@ -9,7 +9,7 @@ import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.log.LogOrder;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.rpc.Responses;
 import java.io.IOException;

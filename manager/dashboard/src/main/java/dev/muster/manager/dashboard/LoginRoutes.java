@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.Actor;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;

@@ -7,7 +7,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.muster.api.Mount;
 import dev.muster.api.User;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.access.AskedExchange;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;

@@ -4,7 +4,7 @@ import dev.muster.api.Cluster;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;

@@ -16,7 +16,7 @@ import dev.muster.http.Router;
 import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;

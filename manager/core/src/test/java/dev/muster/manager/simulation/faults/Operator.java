@@ -17,7 +17,7 @@ import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.simulation.Specs;
 import java.time.Duration;
 import java.util.List;

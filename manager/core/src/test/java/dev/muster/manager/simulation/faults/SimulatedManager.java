@@ -2,7 +2,7 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.ImageResolver;
+import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dispatcher.DispatcherDriver;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;

@@ -10,7 +10,7 @@ import dev.muster.api.NodeSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.Platform;
-import dev.muster.manager.control.ControlFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;

@@ -5,7 +5,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.control.ServiceHistory;
+import dev.muster.manager.control.service.ServiceHistory;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;

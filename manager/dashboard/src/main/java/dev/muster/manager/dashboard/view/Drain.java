@@ -4,7 +4,7 @@ import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
-import dev.muster.manager.control.Counts;
+import dev.muster.manager.control.service.Counts;
 import dev.muster.manager.state.ClusterState;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.http.UserRole;
-import dev.muster.manager.control.MetricsTokens;
+import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 

@@ -3,7 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Timestamps;
-import dev.muster.manager.control.ServiceHistory;
+import dev.muster.manager.control.service.ServiceHistory;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

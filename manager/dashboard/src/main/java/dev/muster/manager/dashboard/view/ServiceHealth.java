@@ -6,7 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
-import dev.muster.manager.control.Counts;
+import dev.muster.manager.control.service.Counts;
 import dev.muster.manager.dashboard.view.SlotHealth.Kind;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;

@@ -1,0 +1,77 @@
+package dev.muster.manager.control.container;
+
+import dev.muster.api.AuditText;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOrder;
+import dev.muster.api.ExecOutput;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.rpc.Conversation;
+import dev.muster.rpc.RpcCode;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Runs commands in containers on any node: the single entry point for all kinds of clients. Each command is recorded
+ * with its user ({@link RecordedExec}), and ends when either side closes its conversation.
+ */
+public final class Execs {
+    /** Each command holds a call to the leader, and a connection between managers allows 256 calls in total. */
+    static final int MAX = 40;
+
+    private final Transactions transactions;
+    private final ExecSource source;
+    private final Semaphore places = new Semaphore(MAX);
+
+    public Execs(Transactions transactions, ExecSource source) {
+        this.transactions = transactions;
+        this.source = source;
+    }
+
+    /**
+     * Runs a command for the thread's acting user, whose role has already been checked. Blocks until the node has
+     * received the order.
+     *
+     * @throws dev.muster.rpc.RpcFailure if it is refused, or the node cannot be reached
+     */
+    public Conversation<ExecInput, ExecOutput> open(ExecOrder order) {
+        check(order);
+        var state = transactions.read();
+        var task = ExecTargets.find(state, order.getTask());
+        var resolved = order.toBuilder()
+                .setTask(task.getId())
+                .setNodeId(task.getNodeId())
+                .clearRequest()
+                .build();
+        if (!places.tryAcquire()) {
+            throw new ControlFailure(
+                    RpcCode.RESOURCE_EXHAUSTED,
+                    MAX + " commands are running in containers through this manager: end one, or ask another manager");
+        }
+        try {
+            var record = RecordedExec.begin(transactions, state, task, resolved);
+            return record.follow(
+                    () -> source.open(ExecInput.newBuilder().setOrder(resolved).build()), places::release);
+        } catch (RuntimeException e) {
+            places.release();
+            throw e;
+        }
+    }
+
+    /** The command for the audit log. Scripts may be long, and their start is enough to recognize them. */
+    public static String describe(ExecOrder order) {
+        return AuditText.shortened((order.getUser().isEmpty() ? "" : "as " + order.getUser() + ": ")
+                + String.join(" ", order.getCommandList()));
+    }
+
+    /** Refuses orders that no container could run. */
+    public static void check(ExecOrder order) {
+        if (order.getCommandCount() == 0 || order.getCommand(0).isEmpty()) {
+            throw ControlFailure.invalid("no command specified");
+        }
+        if (order.getPrivileged()) {
+            throw new ControlFailure(
+                    RpcCode.PERMISSION_DENIED,
+                    "a command has no more privileges than its container: run a service with --privileged instead");
+        }
+    }
+}

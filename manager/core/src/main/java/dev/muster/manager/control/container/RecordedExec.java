@@ -1,0 +1,150 @@
+package dev.muster.manager.control.container;
+
+import dev.muster.api.Actor;
+import dev.muster.api.AuditEntry;
+import dev.muster.api.AuditSubject;
+import dev.muster.api.ExecEnd;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOrder;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.Kind;
+import dev.muster.api.Task;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NodeName;
+import dev.muster.manager.write.CurrentActor;
+import dev.muster.rpc.Conversation;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * Records the start and the end of a command in a container, with the user, the task and the command.
+ */
+final class RecordedExec {
+    private static final System.Logger LOG = System.getLogger(Execs.class.getName());
+
+    private final Transactions transactions;
+    private final Actor actor;
+    private final AuditSubject task;
+    private final String what;
+    private final AtomicBoolean over = new AtomicBoolean();
+
+    private RecordedExec(Transactions transactions, Actor actor, AuditSubject task, String what) {
+        this.transactions = transactions;
+        this.actor = actor;
+        this.task = task;
+        this.what = what;
+    }
+
+    /** @throws ControlFailure if it cannot be recorded: then nothing may run */
+    static RecordedExec begin(Transactions transactions, ClusterState state, Task task, ExecOrder order) {
+        var actor = CurrentActor.current().orElseGet(Actor::getDefaultInstance);
+        var subject = subject(task);
+        var what = "exec by " + actor.getName()
+                + (actor.getAddress().isEmpty() ? "" : " from " + actor.getAddress()) + " in " + subject.getName()
+                + " (task "
+                + task.getId() + " on " + NodeName.of(state, task.getNodeId()) + ")" + ": " + Execs.describe(order);
+        var record = new RecordedExec(transactions, actor, subject, what);
+        record.note("Exec", Execs.describe(order), "");
+        record.log("begins");
+        return record;
+    }
+
+    /** The task as the subject of an audit entry. */
+    static AuditSubject subject(Task task) {
+        return AuditSubject.newBuilder()
+                .setKind(Kind.KIND_TASK)
+                .setId(task.getId())
+                .setName(
+                        task.getServiceId().isEmpty()
+                                ? task.getServiceName()
+                                : task.getServiceName() + "."
+                                        + (task.getSlot() == 0
+                                                ? task.getNodeId()
+                                                : Long.toUnsignedString(task.getSlot())))
+                .build();
+    }
+
+    private void note(String action, String detail, String result) {
+        transactions.note(AuditEntry.newBuilder()
+                .setAction(action)
+                .addSubjects(task)
+                .setDetail(detail)
+                .setResult(result)
+                .build());
+    }
+
+    private void log(String event) {
+        LOG.log(System.Logger.Level.INFO, "{0}: {1}", what, event);
+    }
+
+    /**
+     * Only the first call counts. Does not wait for the audit entry, because the calling thread may be unable to block.
+     */
+    private void ended(String how, String why) {
+        if (over.compareAndSet(false, true)) {
+            log(how + why);
+            Thread.ofVirtual()
+                    .name("exec-record")
+                    .start(() -> CurrentActor.as(actor, () -> {
+                        try {
+                            note("ExecEnd", "", how);
+                        } catch (ControlFailure e) {
+                            LOG.log(System.Logger.Level.WARNING, "the end of a command is not recorded: {0}", e.text());
+                        }
+                        return over;
+                    }));
+        }
+    }
+
+    /** @param release runs once, when the conversation is closed */
+    Conversation<ExecInput, ExecOutput> follow(
+            Supplier<Conversation<ExecInput, ExecOutput>> opening, Runnable release) {
+        Conversation<ExecInput, ExecOutput> node;
+        try {
+            node = opening.get();
+        } catch (RuntimeException e) {
+            ended("not run", ": " + e.getMessage());
+            throw e;
+        }
+        var closed = new AtomicBoolean();
+        return new Conversation<>() {
+            @Override
+            public void send(ExecInput message) throws IOException {
+                node.send(message);
+            }
+
+            @Override
+            public Optional<ExecOutput> next() throws IOException {
+                var output = node.next();
+                output.filter(ExecOutput::hasEnd).map(ExecOutput::getEnd).ifPresent(end -> ended(code(end), why(end)));
+                return output;
+            }
+
+            @Override
+            public void end() {
+                node.end();
+            }
+
+            @Override
+            public void close() {
+                node.close();
+                ended("broken off", "");
+                if (closed.compareAndSet(false, true)) {
+                    release.run();
+                }
+            }
+        };
+    }
+
+    private static String code(ExecEnd end) {
+        return "ended with code " + end.getExitCode();
+    }
+
+    private static String why(ExecEnd end) {
+        return end.getError().isEmpty() ? "" : ": " + end.getError();
+    }
+}

@@ -1,0 +1,157 @@
+package dev.muster.manager.control.container;
+
+import dev.muster.api.AuditEntry;
+import dev.muster.api.AuditSubject;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.Kind;
+import dev.muster.api.ListVolumesRequest;
+import dev.muster.api.ListVolumesResponse;
+import dev.muster.api.Node;
+import dev.muster.api.RemoveVolumeRequest;
+import dev.muster.api.RemoveVolumeResponse;
+import dev.muster.api.VolumeAnswer;
+import dev.muster.api.VolumeOrder;
+import dev.muster.api.VolumeRefusal;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.rpc.Conversation;
+import dev.muster.rpc.RpcCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Volumes on the disks of nodes. Each request is forwarded to the node. */
+public final class Volumes {
+    /** Long enough to count or delete a million files. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** Each request holds a call to the leader, as in {@link Execs}. */
+    private static final int MAX = 20;
+
+    private final Transactions transactions;
+    private final ExecSource nodes;
+    private final Semaphore places = new Semaphore(MAX);
+
+    public Volumes(Transactions transactions, ExecSource nodes) {
+        this.transactions = transactions;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Asks a node for its volumes.
+     *
+     * @throws dev.muster.rpc.RpcFailure if it does not answer
+     */
+    public ListVolumesResponse list(ListVolumesRequest request) {
+        var node = Lookup.node(transactions.read(), request.getNode());
+        var answer = ask(node, VolumeOrder.newBuilder().setList(request));
+        return ListVolumesResponse.newBuilder()
+                .addAllVolumes(answer.getVolumesList())
+                .build();
+    }
+
+    /**
+     * Removes a volume with all that is in it from one node.
+     *
+     * @throws dev.muster.rpc.RpcFailure if a task there uses it, or the node does not answer
+     */
+    public RemoveVolumeResponse remove(RemoveVolumeRequest request) {
+        var node = Lookup.exactNode(transactions.read(), request.getNode());
+        // Recorded first: data must not be deleted without a record of who did it.
+        note(request.getName(), "asked of " + name(node));
+        try {
+            ask(node, VolumeOrder.newBuilder().setRemove(request));
+        } catch (ControlFailure e) {
+            note(request.getName(), "not done on " + name(node) + ": " + e.text());
+            throw e;
+        }
+        return RemoveVolumeResponse.getDefaultInstance();
+    }
+
+    private void note(String volume, String result) {
+        transactions.note(AuditEntry.newBuilder()
+                .setAction("RemoveVolume")
+                .addSubjects(AuditSubject.newBuilder()
+                        .setKind(Kind.KIND_VOLUME)
+                        .setId(volume)
+                        .setName(volume))
+                .setResult(result)
+                .build());
+    }
+
+    private static String name(Node node) {
+        return node.getDescription().getHostname();
+    }
+
+    private VolumeAnswer ask(Node node, VolumeOrder.Builder order) {
+        if (!places.tryAcquire()) {
+            throw new ControlFailure(
+                    RpcCode.RESOURCE_EXHAUSTED, "this manager asks for " + MAX + " volumes already: try again");
+        }
+        var first = ExecInput.newBuilder().setVolumes(order.setNodeId(node.getId()));
+        try (var conversation = nodes.open(first.build())) {
+            return answer(name(node), conversation);
+        } finally {
+            places.release();
+        }
+    }
+
+    private static VolumeAnswer answer(String node, Conversation<ExecInput, ExecOutput> conversation) {
+        var output = await(node, conversation)
+                .orElseThrow(() -> ControlFailure.unimplemented(
+                        "node " + node + " runs an earlier version, which cannot be asked for its volumes"));
+        if (output.hasEnd()) {
+            throw ControlFailure.unavailable(output.getEnd().getError());
+        }
+        var answer = output.getVolumes();
+        if (answer.hasRefusal()) {
+            throw new ControlFailure(
+                    code(answer.getRefusal()), answer.getRefusal().getText());
+        }
+        return answer;
+    }
+
+    /** Empty if the node ends the conversation without a response. */
+    private static Optional<ExecOutput> await(String node, Conversation<ExecInput, ExecOutput> conversation) {
+        var heard = new CompletableFuture<Optional<ExecOutput>>();
+        // The thread ends with the conversation.
+        Thread.ofVirtual().name("volumes").start(() -> {
+            try {
+                heard.complete(conversation.next());
+            } catch (IOException e) {
+                heard.completeExceptionally(e);
+            }
+        });
+        try {
+            return heard.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw ControlFailure.unavailable("node " + node + " broke off: "
+                    + Optional.ofNullable(e.getCause())
+                            .map(Throwable::getMessage)
+                            .orElse(""));
+        } catch (TimeoutException e) {
+            throw new ControlFailure(
+                    RpcCode.DEADLINE_EXCEEDED,
+                    "node " + node + " has not answered for " + TIMEOUT.toSeconds() + " s: it may still do it");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ControlFailure.unavailable("node " + node + " was not waited for");
+        }
+    }
+
+    private static RpcCode code(VolumeRefusal refusal) {
+        return switch (refusal.getKind()) {
+            case NOT_FOUND -> RpcCode.NOT_FOUND;
+            case IN_USE -> RpcCode.FAILED_PRECONDITION;
+            case UNKNOWN_ORDER -> RpcCode.UNIMPLEMENTED;
+            case FAILED, UNRECOGNIZED -> RpcCode.UNKNOWN;
+        };
+    }
+}

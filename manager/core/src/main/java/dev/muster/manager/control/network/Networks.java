@@ -1,0 +1,275 @@
+package dev.muster.manager.control.network;
+
+import dev.muster.api.CreateNetworkRequest;
+import dev.muster.api.CreateNetworkResponse;
+import dev.muster.api.DualStack;
+import dev.muster.api.Filter;
+import dev.muster.api.GetNetworkRequest;
+import dev.muster.api.GetNetworkResponse;
+import dev.muster.api.Ids;
+import dev.muster.api.Ipam;
+import dev.muster.api.LetterCase;
+import dev.muster.api.ListNetworksRequest;
+import dev.muster.api.ListNetworksResponse;
+import dev.muster.api.Network;
+import dev.muster.api.NetworkFeatures;
+import dev.muster.api.NetworkSpec;
+import dev.muster.api.NodeState;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.PublishMode;
+import dev.muster.api.RemoveNetworkRequest;
+import dev.muster.api.RemoveNetworkResponse;
+import dev.muster.api.Service;
+import dev.muster.api.Subnet;
+import dev.muster.api.check.NetworkSpecCheck;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Filters;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.placement.AddressSpace;
+import dev.muster.manager.placement.HostNetworks;
+import dev.muster.manager.placement.Ipv6Subnets;
+import dev.muster.manager.state.AttachedContainers;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import dev.muster.rpc.RpcCode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Overlay networks. The allocator assigns their addresses, and also deletes networks that are pending deletion. */
+public final class Networks {
+    private static final Set<String> FILTERS = Set.of("id", "name", "label", "driver", "scope", "type", "dangling");
+    private static final Set<String> TYPES = Set.of("custom", "builtin");
+
+    private final Transactions transactions;
+    private final RandomGenerator random;
+
+    public Networks(Transactions transactions, RandomGenerator random) {
+        this.transactions = transactions;
+        this.random = random;
+    }
+
+    public CreateNetworkResponse create(CreateNetworkRequest request) {
+        ControlFailure.check(() -> NetworkSpecCheck.check(request.getSpec()));
+        var id = Ids.create(random);
+        var written = transactions.write("CreateNetwork", Network.class, (state, changes) -> {
+            var network = created(state, id, request.getSpec());
+            changes.create(network);
+            return network;
+        });
+        // Falls back to the network as it was written, if it has been removed since.
+        return CreateNetworkResponse.newBuilder()
+                .setNetwork(transactions.afterwards().network(id).orElse(written))
+                .addAllWarnings(warnings(transactions.read(), request.getSpec()))
+                .build();
+    }
+
+    /** The new network, if the spec is allowed in this state. */
+    public static Network created(ClusterState state, String id, NetworkSpec spec) {
+        var name = spec.getAnnotations().getName();
+        if (state.networkNamed(name).isPresent()) {
+            throw ControlFailure.exists("network with name " + name + " already exists");
+        }
+        if (spec.getIngress()) {
+            ingress(state).ifPresent(present -> {
+                throw ControlFailure.exists("ingress network (" + present.getId() + ") is already present");
+            });
+        }
+        requireNoOverlap(state, spec);
+        DualStack.named(spec)
+                .flatMap(subnet -> Ipv6Subnets.conflict(state, subnet))
+                .ifPresent(conflict -> {
+                    throw ControlFailure.precondition(conflict);
+                });
+        requireAgentLevel(state, name, NetworkFeatures.agentLevel(spec));
+        if (spec.getIngress()) {
+            // Each host has an address in this network, and would route traffic for the other hosts into it.
+            conflicts(state, spec).findFirst().ifPresent(conflict -> {
+                throw ControlFailure.precondition(
+                        conflict + ": nodes would lose each other; choose a subnet that no host is in");
+            });
+        }
+        return Network.newBuilder().setId(id).setSpec(spec).build();
+    }
+
+    private static void requireAgentLevel(ClusterState state, String network, int level) {
+        for (var node : state.nodes().values()) {
+            if (node.getStatus().getState() == NodeState.NODE_READY
+                    && node.getDescription().getFeatureLevel() < level) {
+                throw ControlFailure.precondition("network " + network + " needs a newer Muster on node "
+                        + node.getDescription().getHostname() + ": upgrade the nodes first");
+            }
+        }
+    }
+
+    public static Optional<Network> ingress(ClusterState state) {
+        return state.selections().ingress();
+    }
+
+    /** Warnings about behaviour that the user may not expect. */
+    public static List<String> warnings(ClusterState state, NetworkSpec spec) {
+        return conflicts(state, spec)
+                .map(conflict -> "network " + spec.getAnnotations().getName() + ": " + conflict
+                        + ": its containers cannot reach hosts in that subnet")
+                .toList();
+    }
+
+    private static Stream<String> conflicts(ClusterState state, NetworkSpec spec) {
+        return spec.getIpam().getConfigsList().stream()
+                .flatMap(config -> HostNetworks.conflict(state, config.getSubnet()).stream());
+    }
+
+    private static void requireNoOverlap(ClusterState state, NetworkSpec spec) {
+        for (var config : spec.getIpam().getConfigsList()) {
+            var wanted = Subnet.parse(config.getSubnet());
+            if (wanted.isEmpty()) {
+                continue;
+            }
+            for (var network : state.networks().values()) {
+                overlap(network.getIpam(), wanted.get())
+                        .or(() -> overlap(network.getSpec().getIpam(), wanted.get()))
+                        .ifPresent(taken -> {
+                            throw ControlFailure.precondition(
+                                    "subnet " + wanted.get() + " overlaps with " + taken + " of network "
+                                            + network.getSpec().getAnnotations().getName());
+                        });
+            }
+        }
+    }
+
+    private static Optional<Subnet> overlap(Ipam ipam, Subnet wanted) {
+        return ipam.getConfigsList().stream()
+                .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
+                .filter(wanted::overlaps)
+                .findFirst();
+    }
+
+    public GetNetworkResponse get(GetNetworkRequest request) {
+        var state = transactions.read();
+        var network = Lookup.network(state, request.getId());
+        return GetNetworkResponse.newBuilder()
+                .setNetwork(network)
+                .addAllSubnets(new AddressSpace(network).bySubnet(state.networkUse(network.getId())))
+                .build();
+    }
+
+    public ListNetworksResponse list(ListNetworksRequest request) {
+        var state = transactions.read();
+        return ListNetworksResponse.newBuilder()
+                .addAllNetworks(
+                        select(state.networks().values(), request.getFiltersList(), network -> unused(state, network)))
+                .build();
+    }
+
+    /** Applies the filters to these networks and the predefined ones. */
+    public static List<Network> select(Collection<Network> networks, List<Filter> filters, Predicate<Network> unused) {
+        var wanted = Filters.of(filters, FILTERS);
+        return Stream.concat(
+                        networks.stream().filter(network -> !PredefinedNetwork.is(network)),
+                        Stream.of(PredefinedNetwork.values()).map(PredefinedNetwork::network))
+                .filter(network -> !network.getPendingDelete() && matches(wanted, network, unused))
+                .toList();
+    }
+
+    private static boolean matches(Filters filters, Network network, Predicate<Network> unused) {
+        var annotations = network.getSpec().getAnnotations();
+        var lowerName = LetterCase.lower(annotations.getName());
+        boolean predefined = PredefinedNetwork.is(network);
+        return filters.prefix("id", network.getId())
+                && filters.any("name", value -> lowerName.contains(LetterCase.lower(value)))
+                && filters.labels("label", annotations.getLabelsMap())
+                && filters.exact(
+                        "driver", predefined ? network.getSpec().getDriver().getName() : "overlay")
+                && filters.exact("scope", predefined ? "local" : "swarm")
+                && filters.word("type", predefined ? "builtin" : "custom", TYPES)
+                && filters.any("dangling", value -> isTrue(value) == (!predefined && unused.test(network)));
+    }
+
+    private static boolean isTrue(String value) {
+        return switch (LetterCase.lower(value)) {
+            case "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> throw ControlFailure.invalid("invalid filter 'dangling=" + value + "'");
+        };
+    }
+
+    private static boolean unused(ClusterState state, Network network) {
+        return state.servicesUsing(ObjectKey.network(network.getId())).isEmpty()
+                && state.tasksByNetwork(network.getId()).isEmpty()
+                && AttachedContainers.anyIn(state, network.getId()).isEmpty()
+                && !(network.getSpec().getIngress()
+                        && state.services().values().stream().anyMatch(Networks::publishes));
+    }
+
+    public static String notRemovable(Network predefined) {
+        return predefined.getSpec().getAnnotations().getName() + " is a pre-defined network and cannot be removed";
+    }
+
+    public RemoveNetworkResponse remove(RemoveNetworkRequest request) {
+        transactions.commit("RemoveNetwork", (state, changes) -> {
+            var network = Lookup.network(state, request.getId());
+            if (PredefinedNetwork.is(network)) {
+                throw new ControlFailure(RpcCode.PERMISSION_DENIED, notRemovable(network));
+            }
+            requireUnused(state, network, Set.of());
+            changes.update(network.toBuilder().setPendingDelete(true).build());
+            return network.getId();
+        });
+        return RemoveNetworkResponse.getDefaultInstance();
+    }
+
+    /**
+     * Refuses if a remaining service, or one of its tasks, needs the network. Tasks that are about to stop do not block
+     * the removal: the network is deleted after the last of them.
+     *
+     * @param leaving ids of services that are removed in the same change
+     */
+    public static void requireUnused(ClusterState state, Network network, Set<String> leaving) {
+        AttachedContainers.anyIn(state, network.getId()).ifPresent(container -> {
+            throw ControlFailure.precondition(
+                    "network " + network.getSpec().getAnnotations().getName() + " is in use by " + container);
+        });
+        var users = new TreeSet<String>();
+        if (network.getSpec().getIngress()) {
+            state.services().values().stream()
+                    .filter(service -> stays(service, leaving) && publishes(service))
+                    .forEach(service -> users.add(name(service)));
+        }
+        state.servicesUsing(ObjectKey.network(network.getId())).values().stream()
+                .filter(service -> stays(service, leaving))
+                .forEach(service -> users.add(name(service)));
+        // A service that has left the network still has tasks in it until its update is complete.
+        if (!network.getSpec().getIngress()) {
+            state.tasksByNetwork(network.getId()).values().stream()
+                    .flatMap(task -> state.service(task.getServiceId()).stream())
+                    .filter(service -> stays(service, leaving))
+                    .forEach(service -> users.add(name(service)));
+        }
+        if (!users.isEmpty()) {
+            var named = (users.size() == 1 ? "service " : "services ") + String.join(", ", users);
+            throw ControlFailure.precondition(
+                    network.getSpec().getIngress()
+                            ? "ingress network cannot be removed because " + named + " depends on it"
+                            : "network " + network.getSpec().getAnnotations().getName() + " is in use by " + named);
+        }
+    }
+
+    private static String name(Service service) {
+        return service.getSpec().getAnnotations().getName();
+    }
+
+    private static boolean stays(Service service, Set<String> leaving) {
+        return !service.getPendingDelete() && !leaving.contains(service.getId());
+    }
+
+    private static boolean publishes(Service service) {
+        return service.getSpec().getEndpoint().getPortsList().stream()
+                .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
+    }
+}

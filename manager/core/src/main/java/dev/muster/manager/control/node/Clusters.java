@@ -1,0 +1,149 @@
+package dev.muster.manager.control.node;
+
+import dev.muster.api.Cluster;
+import dev.muster.api.ClusterSpec;
+import dev.muster.api.GetClusterRequest;
+import dev.muster.api.GetClusterResponse;
+import dev.muster.api.GetUnlockKeyRequest;
+import dev.muster.api.GetUnlockKeyResponse;
+import dev.muster.api.UpdateClusterRequest;
+import dev.muster.api.UpdateClusterResponse;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Redaction;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.request.VersionCheck;
+import dev.muster.manager.settings.ClusterSettings;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.trust.RootUpdate;
+import dev.muster.manager.trust.TrustFailure;
+import dev.muster.pki.JoinToken;
+import dev.muster.pki.TrustRoots;
+import dev.muster.pki.UnlockKey;
+import java.security.SecureRandom;
+import java.util.Optional;
+
+/** The cluster itself: its settings and join tokens. */
+public final class Clusters {
+    /** A retry is needed only if the root has just changed, which happens once per rotation. */
+    private static final int MAX_TRIES = 5;
+
+    private final Transactions transactions;
+    private final RootUpdate roots;
+    private final SecureRandom secureRandom;
+
+    public Clusters(Transactions transactions, RootUpdate roots, SecureRandom secureRandom) {
+        this.transactions = transactions;
+        this.roots = roots;
+        this.secureRandom = secureRandom;
+    }
+
+    public GetClusterResponse get(GetClusterRequest request) {
+        var cluster = cluster(transactions.read());
+        if (request.getWithoutTokens()) {
+            return GetClusterResponse.newBuilder()
+                    .setCluster(Redaction.shown(cluster))
+                    .build();
+        }
+        var root = cluster.getRootCa();
+        var digest = TrustRoots.read(root.getCertificatePem().toByteArray()).digest();
+        return GetClusterResponse.newBuilder()
+                .setCluster(Redaction.shown(cluster))
+                .setWorkerToken(new JoinToken(digest, root.getWorkerTokenSecret()).text())
+                .setManagerToken(new JoinToken(digest, root.getManagerTokenSecret()).text())
+                .build();
+    }
+
+    public GetUnlockKeyResponse unlockKey(GetUnlockKeyRequest request) {
+        var key = cluster(transactions.read()).getUnlockKey();
+        return GetUnlockKeyResponse.newBuilder()
+                .setUnlockKey(key.isEmpty() ? "" : new UnlockKey(key).text())
+                .build();
+    }
+
+    public UpdateClusterResponse update(UpdateClusterRequest request) {
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
+            if (updated(request)) {
+                return UpdateClusterResponse.newBuilder()
+                        .setCluster(Redaction.shown(cluster(transactions.afterwards())))
+                        .build();
+            }
+        }
+        throw ControlFailure.unavailable("the cluster's root certificate is being changed: try again in a moment");
+    }
+
+    /** Turns autolock on. A cluster that is locked keeps its key. */
+    public void lock() {
+        transactions.commit("UpdateCluster", (state, changes) -> {
+            var cluster = cluster(state);
+            var updated =
+                    cluster.toBuilder().setSpecChangedAfter(cluster.getMeta().getVersion());
+            updated.getSpecBuilder().setAutolock(true);
+            lock(updated, cluster, false);
+            return changes.update(updated.build());
+        });
+    }
+
+    /**
+     * Returns false if the root has changed meanwhile: the effect of the new spec on the root must be computed again.
+     */
+    private boolean updated(UpdateClusterRequest request) {
+        var read = cluster(transactions.read());
+        VersionCheck.require(request.getVersion(), read.getMeta(), read.getSpecChangedAfter());
+        // Done before the transaction, because it may call an external authority, which is slow.
+        var wanted = request.hasSpec() ? Optional.of(wanted(read, request.getSpec())) : Optional.<Cluster>empty();
+        return transactions.commit("UpdateCluster", (state, changes) -> {
+            var cluster = cluster(state);
+            VersionCheck.require(request.getVersion(), cluster.getMeta(), cluster.getSpecChangedAfter());
+            if (wanted.isPresent() && !cluster.getRootCa().equals(read.getRootCa())) {
+                return false;
+            }
+            var updated = cluster.toBuilder()
+                    .setSpec(ClusterSettings.inForce(cluster))
+                    .setSpecChangedAfter(cluster.getMeta().getVersion());
+            wanted.ifPresent(next -> updated.setSpec(next.getSpec()).setRootCa(next.getRootCa()));
+            lock(updated, cluster, request.getRotateUnlockKey());
+            if (request.getRotateWorkerToken()) {
+                updated.getRootCaBuilder().setWorkerTokenSecret(JoinToken.newSecret(secureRandom));
+            }
+            if (request.getRotateManagerToken()) {
+                updated.getRootCaBuilder().setManagerTokenSecret(JoinToken.newSecret(secureRandom));
+            }
+            changes.update(updated.build());
+            return true;
+        });
+    }
+
+    /** The cluster with its new spec and the resulting root. */
+    private Cluster wanted(Cluster cluster, ClusterSpec spec) {
+        ClusterSpecCheck.check(spec);
+        try {
+            var updated = roots.update(cluster, spec).toBuilder();
+            updated.getSpecBuilder().getAnnotationsBuilder().setName(ClusterSettings.NAME);
+            return updated.build();
+        } catch (TrustFailure e) {
+            throw e.temporary() ? ControlFailure.unavailable(e.getMessage()) : ControlFailure.invalid(e.getMessage());
+        }
+    }
+
+    /**
+     * The key-encryption key exists only while autolock is on. It is made only for a request that turns autolock on or
+     * asks for a rotation, because only the sender of such a request reads the new key. A new one also needs a new data key: the current data
+     * key was stored on disks under a key that is no longer valid.
+     */
+    private void lock(Cluster.Builder updated, Cluster stored, boolean rotate) {
+        if (!updated.getSpec().getAutolock()) {
+            if (rotate) {
+                throw ControlFailure.precondition("cannot rotate because autolock is not turned on");
+            }
+            updated.clearUnlockKey();
+        } else if (rotate || stored.getUnlockKey().isEmpty()) {
+            updated.setUnlockKey(UnlockKey.create(secureRandom).key());
+            updated.getDataKeyRotationBuilder()
+                    .setWanted(stored.getDataKeyRotation().getWanted() + 1);
+        }
+    }
+
+    private static Cluster cluster(ClusterState state) {
+        return state.cluster().orElseThrow(() -> ControlFailure.unavailable("the cluster is not set up yet"));
+    }
+}

@@ -1,0 +1,94 @@
+package dev.muster.manager.control.payload;
+
+import dev.muster.api.Names;
+import dev.muster.api.PayloadUsers;
+import dev.muster.api.Service;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Which services use a secret or config. Pure. */
+public final class PayloadUse {
+    private PayloadUse() {}
+
+    /**
+     * For lists: the services that use it now, and those that would use it after a rollback. A service that uses an
+     * earlier version is listed as {@code web (version 1)}.
+     */
+    static PayloadUsers users(ClusterState state, ObjectKey key) {
+        var now = new TreeSet<String>();
+        addUsers(state, key, Set.of(), now);
+        var shown = new TreeSet<>(now);
+        for (var earlier : earlierVersions(state, key)) {
+            var users = new TreeSet<String>();
+            addUsers(state, earlier.key(), Set.of(), users);
+            users.forEach(name -> shown.add(name + " (version " + earlier.version() + ")"));
+            now.addAll(users);
+        }
+        var former = new TreeSet<String>();
+        for (var revision : state.revisionsUsing(key).values()) {
+            state.service(revision.getServiceId())
+                    .filter(service ->
+                            !service.getPendingDelete() && service.getPreviousRevision() == revision.getRevision())
+                    .map(PayloadUse::name)
+                    .filter(name -> !now.contains(name))
+                    .ifPresent(former::add);
+        }
+        return PayloadUsers.newBuilder()
+                .addAllServices(shown)
+                .addAllFormer(former)
+                .build();
+    }
+
+    /** Empty if the key is itself that of an earlier version. */
+    private static List<Payload> earlierVersions(ClusterState state, ObjectKey key) {
+        var name = new Payload(state.object(key).orElseThrow()).annotations().getName();
+        return Names.isEarlierVersion(name)
+                ? List.of()
+                : state.earlierVersions(key.kind(), name).stream()
+                        .map(id -> new Payload(
+                                state.object(new ObjectKey(key.kind(), id)).orElseThrow()))
+                        .toList();
+    }
+
+    /**
+     * Refuses the removal if a service uses any version.
+     *
+     * @param leaving ids of services that are removed in the same change
+     */
+    public static void requireNone(ClusterState state, Payload payload, Set<String> leaving) {
+        var users = new TreeSet<String>();
+        addUsers(state, payload.key(), leaving, users);
+        var name = payload.annotations().getName();
+        for (var earlier : state.earlierVersions(payload.key().kind(), name)) {
+            addUsers(state, new ObjectKey(payload.key().kind(), earlier), leaving, users);
+        }
+        if (!users.isEmpty()) {
+            throw ControlFailure.invalid(ObjectKey.word(payload.key().kind()) + " '" + name
+                    + "' is in use by the following " + (users.size() == 1 ? "service: " : "services: ")
+                    + String.join(", ", users));
+        }
+    }
+
+    /** Refuses a change to an earlier version. */
+    static void requireNewest(String kind, String name) {
+        if (Names.isEarlierVersion(name)) {
+            throw ControlFailure.invalid(name + " is an earlier version and stays as it is: update " + kind + " "
+                    + Names.withoutVersion(name));
+        }
+    }
+
+    private static void addUsers(ClusterState state, ObjectKey key, Set<String> leaving, Set<String> users) {
+        state.servicesUsing(key).values().stream()
+                .filter(service -> !service.getPendingDelete() && !leaving.contains(service.getId()))
+                .map(PayloadUse::name)
+                .forEach(users::add);
+    }
+
+    private static String name(Service service) {
+        return service.getSpec().getAnnotations().getName();
+    }
+}

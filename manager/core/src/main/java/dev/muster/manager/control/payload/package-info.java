@@ -1,0 +1,9 @@
+/**
+ * The calls for secrets and configs, and their versions.
+ *
+ * <p>Start reading at {@code PayloadVersions}.
+ */
+@NullMarked
+package dev.muster.manager.control.payload;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package dev.muster.manager.control.request;
+
+import dev.muster.api.check.SpecFailure;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
+
+/** A request that is refused or cannot be served now: nothing changed. The message is for the user, in swarm's words. */
+public final class ControlFailure extends RpcFailure {
+    private static final long serialVersionUID = 1L;
+
+    public ControlFailure(RpcCode code, String message) {
+        super(code, message);
+    }
+
+    public static ControlFailure invalid(String message) {
+        return new ControlFailure(RpcCode.INVALID_ARGUMENT, message);
+    }
+
+    /** Runs a check of a spec, and refuses the request if it fails. */
+    public static void check(Runnable check) {
+        try {
+            check.run();
+        } catch (SpecFailure e) {
+            throw new ControlFailure(e.code(), e.text());
+        }
+    }
+
+    public static ControlFailure notFound(String what, String reference) {
+        return new ControlFailure(RpcCode.NOT_FOUND, what + " " + reference + " not found");
+    }
+
+    public static ControlFailure precondition(String message) {
+        return new ControlFailure(RpcCode.FAILED_PRECONDITION, message);
+    }
+
+    public static ControlFailure exists(String message) {
+        return new ControlFailure(RpcCode.ALREADY_EXISTS, message);
+    }
+
+    public static ControlFailure unimplemented(String message) {
+        return new ControlFailure(RpcCode.UNIMPLEMENTED, message);
+    }
+
+    /** A swarm feature that this version lacks. It is refused explicitly, never ignored. */
+    static ControlFailure notYet(String what) {
+        return unimplemented(what + ": not supported yet");
+    }
+
+    /**
+     * The object was written since the caller read it. Swarm has no error code for this, so clients match on the text.
+     */
+    public static ControlFailure outOfSequence() {
+        return new ControlFailure(RpcCode.UNKNOWN, "update out of sequence");
+    }
+
+    public static ControlFailure unavailable(String message) {
+        return new ControlFailure(RpcCode.UNAVAILABLE, message);
+    }
+}

@@ -1,0 +1,176 @@
+package dev.muster.manager.control.request;
+
+import dev.muster.api.Config;
+import dev.muster.api.Kind;
+import dev.muster.api.LetterCase;
+import dev.muster.api.Network;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Secret;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Resolves a reference to an object: first by exact id, then by exact name (case-insensitive), then by unique id
+ * prefix. Objects that are being removed are not found. Pure.
+ */
+public final class Lookup {
+    private Lookup() {}
+
+    public static Service service(ClusterState state, String reference) {
+        return required(
+                "service",
+                reference,
+                candidates(
+                        state.services(), reference, s -> !s.getPendingDelete(), () -> state.serviceNamed(reference)));
+    }
+
+    public static Network network(ClusterState state, String reference) {
+        var predefined = PredefinedNetwork.of(reference);
+        if (predefined.isPresent()) {
+            return predefined.get().network();
+        }
+        return required(
+                "network",
+                reference,
+                candidates(
+                        state.networks(), reference, n -> !n.getPendingDelete(), () -> state.networkNamed(reference)));
+    }
+
+    public static Secret secret(ClusterState state, String reference) {
+        return required(
+                "secret",
+                reference,
+                candidates(state.secrets(), reference, s -> true, () -> state.secretNamed(reference)));
+    }
+
+    public static Config config(ClusterState state, String reference) {
+        return required(
+                "config",
+                reference,
+                candidates(state.configs(), reference, c -> true, () -> state.configNamed(reference)));
+    }
+
+    /** Tasks have no names of their own. */
+    public static Task task(ClusterState state, String reference) {
+        return required("task", reference, candidates(state.tasks(), reference, t -> true, Optional::empty));
+    }
+
+    /** Finds a node by id, host name (which need not be unique) or id prefix. */
+    public static Node node(ClusterState state, String reference) {
+        var exact = state.node(reference);
+        if (exact.isPresent()) {
+            return exact.get();
+        }
+        var named = state.nodes().values().stream()
+                .filter(node -> node.getDescription().getHostname().equalsIgnoreCase(reference)
+                        || (!reference.isEmpty()
+                                && node.getSpec().getAnnotations().getName().equalsIgnoreCase(reference)))
+                .toList();
+        return one(reference, named.isEmpty() ? prefixed(state.nodes(), reference, n -> true) : named);
+    }
+
+    /**
+     * Among nodes with the same name, chooses the only one that is up: a host that joined again leaves its old node
+     * behind.
+     */
+    private static Node one(String reference, List<Node> found) {
+        var up = found.stream()
+                .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN)
+                .toList();
+        if (found.size() <= 1 || up.size() == 1) {
+            return required("node", reference, up.size() == 1 ? up : found);
+        }
+        throw ambiguous(reference, found);
+    }
+
+    /** For operations that must not hit the wrong node: if several nodes share the name, the id is required. */
+    public static Node exactNode(ClusterState state, String reference) {
+        var node = node(state, reference);
+        var named = state.nodes().values().stream()
+                .filter(other -> other.getDescription().getHostname().equalsIgnoreCase(reference))
+                .toList();
+        if (named.size() > 1 && !node.getId().equals(reference)) {
+            throw ambiguous(reference, named);
+        }
+        return node;
+    }
+
+    private static ControlFailure ambiguous(String reference, List<Node> found) {
+        return ControlFailure.invalid("node " + reference + " is ambiguous (" + found.size() + " matches found): "
+                + found.stream().map(Lookup::shown).collect(Collectors.joining(", ")) + ". Use an id");
+    }
+
+    private static String shown(Node node) {
+        return node.getId() + " ("
+                + LetterCase.lower(node.getStatus().getState().name().substring("NODE_".length())) + ")";
+    }
+
+    /** The ids of objects that a filter value names; more than one node may have a host name. */
+    public static List<String> nodeIds(ClusterState state, String reference) {
+        if (state.nodes().containsKey(reference)) {
+            return List.of(reference);
+        }
+        return state.nodes().values().stream()
+                .filter(node -> node.getDescription().getHostname().equalsIgnoreCase(reference)
+                        || node.getId().startsWith(reference))
+                .map(Node::getId)
+                .toList();
+    }
+
+    /** The id that a filter value names; the value itself if it names nothing, so that nothing matches. */
+    public static String serviceId(ClusterState state, String reference) {
+        if (state.services().containsKey(reference)) {
+            return reference;
+        }
+        return state.idNamed(Kind.KIND_SERVICE, reference).orElseGet(() -> {
+            var found = prefixed(state.services(), reference, s -> true);
+            return found.size() == 1 ? found.getFirst().getId() : reference;
+        });
+    }
+
+    private static <T> List<T> candidates(
+            SortedMap<String, T> objects, String reference, Predicate<T> there, Supplier<Optional<T>> named) {
+        var exact = objects.get(reference);
+        if (exact != null && there.test(exact)) {
+            return List.of(exact);
+        }
+        if (reference.isEmpty()) {
+            return List.of();
+        }
+        return named.get().map(List::of).orElseGet(() -> prefixed(objects, reference, there));
+    }
+
+    private static <T> List<T> prefixed(SortedMap<String, T> objects, String prefix, Predicate<T> there) {
+        var found = new ArrayList<T>();
+        if (prefix.isEmpty()) {
+            return found;
+        }
+        // No id holds a character above 'z'.
+        for (var object : objects.subMap(prefix, prefix + "\uffff").values()) {
+            if (there.test(object)) {
+                found.add(object);
+            }
+        }
+        return found;
+    }
+
+    private static <T> T required(String kind, String reference, List<T> found) {
+        return switch (found.size()) {
+            case 0 -> throw ControlFailure.notFound(kind, reference);
+            case 1 -> found.getFirst();
+            default ->
+                throw ControlFailure.invalid(
+                        kind + " " + reference + " is ambiguous (" + found.size() + " matches found)");
+        };
+    }
+}

@@ -1,0 +1,95 @@
+package dev.muster.manager.control.request;
+
+import com.google.protobuf.Message;
+import dev.muster.api.AuditEntry;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.ProposalResult;
+import dev.muster.manager.state.Proposer;
+import dev.muster.manager.state.ReadFailedException;
+import dev.muster.manager.state.Rejection;
+import dev.muster.manager.write.WriteFailure;
+import dev.muster.manager.write.Writer;
+import dev.muster.rpc.RpcCode;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Reads and changes the state on behalf of a user. Every failure becomes a {@link ControlFailure}. Any thread. */
+public final class Transactions {
+    private final Writer writer;
+    private final ClusterStates states;
+
+    public Transactions(Proposer proposer, ClusterStates states, InstantSource clock) {
+        this.writer = new Writer(proposer, states, clock);
+        this.states = states;
+    }
+
+    /** The state with every acknowledged change in it. */
+    public ClusterState read() {
+        return failing(writer::read);
+    }
+
+    /** The state after this manager's last own change, without asking the others. */
+    public ClusterState afterwards() {
+        return writer.current();
+    }
+
+    /** Waits until this manager's state matches the predicate, or until the timeout. */
+    public void await(Predicate<ClusterState> like, Duration most) {
+        try {
+            var _ = states.await(like, most);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Commits a decision's change and returns the decision's result. */
+    public <T> T commit(String origin, Writer.Decision<T> decision) {
+        return failing(() -> writer.commit(origin, decision));
+    }
+
+    /** The object that the decision wrote, with the version that it got. */
+    public <T extends Message> T write(String origin, Class<T> type, Writer.Decision<T> decision) {
+        return failing(() -> writer.write(origin, type, decision));
+    }
+
+    /** Records an action that changes nothing else. */
+    public void note(AuditEntry entry) {
+        failing(() -> {
+            writer.note(entry);
+            return entry;
+        });
+    }
+
+    private static <T> T failing(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (ReadFailedException e) {
+            throw ControlFailure.unavailable(e.getMessage());
+        } catch (WriteFailure e) {
+            throw new ControlFailure(code(e.result()), e.text());
+        }
+    }
+
+    private static RpcCode code(ProposalResult result) {
+        return switch (result) {
+            case ProposalResult.Rejected rejected -> code(rejected.reasons().getFirst());
+            case ProposalResult.NotLeader _, ProposalResult.Refused _ -> RpcCode.UNAVAILABLE;
+            case ProposalResult.TooLarge _ -> RpcCode.INVALID_ARGUMENT;
+            case ProposalResult.Unknown _ -> RpcCode.DEADLINE_EXCEEDED;
+            case ProposalResult.Accepted _ -> throw new IllegalArgumentException("an accepted change is no failure");
+        };
+    }
+
+    private static RpcCode code(Rejection reason) {
+        return switch (reason) {
+            case Rejection.NameTaken _, Rejection.AlreadyExists _ -> RpcCode.ALREADY_EXISTS;
+            case Rejection.Missing _ -> RpcCode.NOT_FOUND;
+            case Rejection.InUse _, Rejection.Illegal _, Rejection.MissingReference _ -> RpcCode.FAILED_PRECONDITION;
+            case Rejection.VersionConflict _, Rejection.RequirementFailed _ -> RpcCode.ABORTED;
+            case Rejection.StaleFence _ -> RpcCode.UNAVAILABLE;
+        };
+    }
+}

@@ -1,0 +1,50 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceCounts;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+
+/** How many tasks a service has, and should have. Pure. */
+public final class Counts {
+    private Counts() {}
+
+    /** Tasks that are told to stop are not counted as running, though they may still run. */
+    public static ServiceCounts of(ClusterState state, Service service) {
+        var spec = service.getSpec();
+        var isJob = spec.hasReplicatedJob() || spec.hasGlobalJob();
+        var running = 0;
+        var wanted = 0;
+        var completed = 0;
+        for (var slot : state.slots(service.getId()).values()) {
+            // During an update, a slot also has the task that is to replace its old one.
+            var slotIsWanted = false;
+            for (var task : slot.values()) {
+                if (isJob && task.getJobIteration() != service.getJobStatus().getIteration()) {
+                    continue;
+                }
+                var active = TaskStates.active(task);
+                if (active && task.getStatus().getState() == TaskState.TASK_RUNNING) {
+                    running++;
+                }
+                slotIsWanted |= active || (isJob && task.getStatus().getState() == TaskState.TASK_COMPLETE);
+                if (task.getStatus().getState() == TaskState.TASK_COMPLETE) {
+                    completed++;
+                }
+            }
+            wanted += slotIsWanted ? 1 : 0;
+        }
+        var desired = switch (spec.getModeCase()) {
+            case REPLICATED, MODE_NOT_SET -> Replicas.of(spec);
+            case REPLICATED_JOB -> Replicas.maxConcurrent(spec.getReplicatedJob());
+            case GLOBAL, GLOBAL_JOB -> (long) wanted;
+        };
+        return ServiceCounts.newBuilder()
+                .setRunning(running)
+                .setDesired(desired)
+                .setCompleted(isJob ? completed : 0)
+                .build();
+    }
+}

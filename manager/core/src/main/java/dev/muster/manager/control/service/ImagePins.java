@@ -1,0 +1,121 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.ImageReference;
+import dev.muster.api.ServiceSpec;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.service.ImageResolver.Missing;
+import dev.muster.manager.control.service.ImageResolver.Resolved;
+import dev.muster.manager.control.service.ImageResolver.Unresolved;
+import java.util.Optional;
+
+/** Pins a service's image to the digest its tag stands for, so that all replicas run the same bytes. */
+public final class ImagePins {
+    /**
+     * The container label with the id that a local image had at the last deploy: a new id replaces the tasks. Such an
+     * image is not pinned, because each node that imports the same files gives them another id.
+     */
+    private static final String ID_LABEL = "muster.image-id";
+
+    /**
+     * @param warning for the user, if the image could not be pinned
+     * @param missing whether the reason is that the registry does not have the image
+     */
+    public record Pinned(ServiceSpec spec, Optional<String> warning, boolean missing) {
+        static Pinned quietly(ServiceSpec spec) {
+            return new Pinned(spec, Optional.empty(), false);
+        }
+
+        /** Refuses a missing image: running tasks would be stopped for new ones that cannot start. */
+        public Pinned present() {
+            if (missing) {
+                throw ControlFailure.invalid(warning.orElseThrow());
+            }
+            return this;
+        }
+    }
+
+    private final ImageResolver resolver;
+
+    public ImagePins(ImageResolver resolver) {
+        this.resolver = resolver;
+    }
+
+    /**
+     * The spec of a new or an updated service. An update that only sends the stored image back, as scaling does, never
+     * changes it.
+     */
+    Pinned decide(ServiceSpec spec, Optional<ServiceSpec> before, boolean resolve, String registryAuth) {
+        var sameImage = before.filter(old -> image(old).equals(image(spec)));
+        if (!resolve
+                && sameImage
+                        .filter(old -> id(old).isEmpty() || id(spec).isPresent())
+                        .isPresent()) {
+            return Pinned.quietly(spec);
+        }
+        return local(spec)
+                .orElseGet(() -> resolve
+                        ? pin(withId(spec, Optional.empty()), registryAuth).present()
+                        : Pinned.quietly(withId(spec, sameImage.flatMap(ImagePins::id))));
+    }
+
+    /** The spec for an image that has its name on this host from tag, load or import; empty for other images. */
+    public Optional<Pinned> local(ServiceSpec spec) {
+        var image = image(spec);
+        var note = "image " + image + " has its name from tag, load or import on this manager, so no registry was"
+                + " asked. Each node uses its own image of that name, if it has one. `muster pull " + image
+                + "` returns to the registry's image.";
+        return resolver.localId(image).map(id -> new Pinned(withId(spec, Optional.of(id)), Optional.of(note), false));
+    }
+
+    private static String image(ServiceSpec spec) {
+        return spec.getTask().getContainer().getImage();
+    }
+
+    public static Optional<String> id(ServiceSpec spec) {
+        return Optional.ofNullable(spec.getTask().getContainer().getLabelsMap().get(ID_LABEL));
+    }
+
+    public static ServiceSpec withId(ServiceSpec spec, Optional<String> id) {
+        if (id.equals(id(spec))) {
+            return spec;
+        }
+        var changed = spec.toBuilder();
+        var container = changed.getTaskBuilder().getContainerBuilder().removeLabels(ID_LABEL);
+        id.ifPresent(value -> container.putLabels(ID_LABEL, value));
+        return changed.build();
+    }
+
+    /** The same spec with its image pinned; an id, and an image that has a digest already, are left alone. */
+    public Pinned pin(ServiceSpec spec, String registryAuth) {
+        var image = image(spec);
+        if (ImageReference.find(image)
+                .filter(ref -> ref.isId() || ref.digest().isPresent())
+                .isPresent()) {
+            return Pinned.quietly(spec);
+        }
+        return switch (resolver.resolve(image, registryAuth)) {
+            case Resolved resolved -> {
+                var pinned = spec.toBuilder();
+                pinned.getTaskBuilder().getContainerBuilder().setImage(resolved.pinned());
+                if (spec.getTask().getPlacement().getPlatformsCount() == 0
+                        && !resolved.platforms().isEmpty()) {
+                    pinned.getTaskBuilder().getPlacementBuilder().addAllPlatforms(resolved.platforms());
+                }
+                yield Pinned.quietly(pinned.build());
+            }
+            case Missing missing ->
+                new Pinned(
+                        spec,
+                        Optional.of(missing.reason() + ". If the nodes have it already, add --no-resolve-image"
+                                + " (with stack deploy: --resolve-image never)"),
+                        true);
+            case Unresolved unresolved -> new Pinned(spec, Optional.of(warning(image, unresolved.reason())), false);
+        };
+    }
+
+    private static String warning(String image, String reason) {
+        return "image " + image + " could not be accessed on a registry to record its digest. Each node will access "
+                + image + " independently, possibly leading to different nodes running different versions of the image."
+                + (reason.isEmpty() ? "" : " Reason: " + reason);
+    }
+}

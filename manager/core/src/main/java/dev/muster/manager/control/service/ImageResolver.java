@@ -1,0 +1,49 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.Platform;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks an image's registry which digest its tag stands for now. A boundary: the daemon gives the worker's registry
+ * client; tests give a map. Blocks, with its own timeout.
+ */
+@FunctionalInterface
+public interface ImageResolver {
+    /**
+     * The image's digest, if its registry provides it.
+     *
+     * @param image as the spec names it
+     * @param registryAuth the X-Registry-Auth form of the credentials; empty: anonymous
+     */
+    Resolution resolve(String image, String registryAuth);
+
+    /** The id of the image that has this name on this host from tag, load or import. */
+    default Optional<String> localId(String image) {
+        return Optional.empty();
+    }
+
+    sealed interface Resolution {}
+
+    /**
+     * The registry returned the digest.
+     *
+     * @param pinned the image with its digest: {@code nginx:alpine@sha256:…}
+     * @param platforms the platforms that the image was built for; empty if not known
+     */
+    record Resolved(String pinned, List<Platform> platforms) implements Resolution {
+        public Resolved {
+            platforms = List.copyOf(platforms);
+        }
+    }
+
+    /**
+     * The registry answered that there is no such image, so no node will find it there.
+     *
+     * @param reason names the image and the registry
+     */
+    record Missing(String reason) implements Resolution {}
+
+    /** The registry gave no answer. The image is used by its tag, and each node that cannot pull it reports that. */
+    record Unresolved(String reason) implements Resolution {}
+}

@@ -1,0 +1,73 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateStatus;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.ClusterState;
+
+/** The status of a paused update. Pure. */
+final class PausedUpdates {
+    private PausedUpdates() {}
+
+    /** The service after a user has paused its update or rollback. */
+    static Service onRequest(Service service) {
+        var status = service.getUpdateStatus().toBuilder();
+        switch (status.getState()) {
+            case UPDATING -> status.setState(UpdateStatus.State.PAUSED).setMessage("update paused on request");
+            case ROLLBACK_STARTED ->
+                status.setState(UpdateStatus.State.ROLLBACK_PAUSED).setMessage("rollback paused on request");
+            case PAUSED, ROLLBACK_PAUSED -> {}
+            case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED ->
+                throw ControlFailure.precondition("service "
+                        + service.getSpec().getAnnotations().getName() + " has no update that could be paused");
+        }
+        return service.toBuilder().setUpdateStatus(status).build();
+    }
+
+    /**
+     * Adds details that the update loop does not store: why the update or rollback is paused, its progress, and what to do.
+     */
+    static Service explained(ClusterState state, Service service) {
+        var update = service.getUpdateStatus().getState();
+        if (update != UpdateStatus.State.PAUSED && update != UpdateStatus.State.ROLLBACK_PAUSED) {
+            return service;
+        }
+        var explained = service.toBuilder();
+        explained
+                .getUpdateStatusBuilder()
+                .setMessage(service.getUpdateStatus().getMessage() + reason(state, service) + standing(state, service));
+        return explained.build();
+    }
+
+    /** The error of the last failed task, if that task is still stored. */
+    private static String reason(ClusterState state, Service service) {
+        var failed = service.getUpdateProgress().getFailedTasksList();
+        return failed.isEmpty()
+                ? ""
+                : state.task(failed.getLast())
+                        .map(Task::getStatus)
+                        .map(status -> status.getErr().isEmpty() ? status.getMessage() : status.getErr())
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> " (" + text + ")")
+                        .orElse("");
+    }
+
+    private static String standing(ClusterState state, Service service) {
+        var name = service.getSpec().getAnnotations().getName();
+        long updated = state.tasksByService(service.getId()).stream()
+                .filter(task -> task.getRevision() == service.getRevision()
+                        && TaskStates.active(task)
+                        && task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .count();
+        boolean rollback = service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_PAUSED;
+        return "; " + updated + " of " + Counts.of(state, service).getDesired() + " tasks of service " + name
+                + (rollback ? " are rolled back" : " run the new version")
+                + (service.hasPreviousSpec() && !rollback
+                        ? ". To return to the previous version: service rollback " + name
+                        : ". To continue: service update " + name
+                                + ". To return to another revision: service rollback --to REVISION " + name);
+    }
+}

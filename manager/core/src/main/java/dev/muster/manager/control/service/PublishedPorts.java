@@ -1,0 +1,112 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.EndpointSpec;
+import dev.muster.api.LetterCase;
+import dev.muster.api.PortConfig;
+import dev.muster.api.PortProtocol;
+import dev.muster.api.PublishMode;
+import dev.muster.api.Service;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.settings.HostListeners;
+import dev.muster.manager.settings.OwnPorts;
+import dev.muster.manager.state.ClusterState;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Checks published ports for conflicts. A port of the routing mesh belongs to one service on all nodes. Two services
+ * may publish the same host-mode port, because the scheduler keeps them apart. No service may publish a port that the
+ * cluster itself needs. Pure.
+ */
+final class PublishedPorts {
+    /** The maximum number of hosts that a message names. */
+    private static final int MAX_NAMED = 3;
+
+    private record Port(int number, PortProtocol protocol) {
+        static Port of(PortConfig port) {
+            return new Port(port.getPublishedPort(), port.getProtocol());
+        }
+    }
+
+    private PublishedPorts() {}
+
+    /** @param serviceId the service that wants the ports; it does not conflict with itself */
+    static void requireFree(EndpointSpec wanted, String serviceId, Collection<Service> services) {
+        var ingress = published(wanted, PublishMode.PUBLISH_INGRESS);
+        var host = published(wanted, PublishMode.PUBLISH_HOST);
+        if (ingress.isEmpty() && host.isEmpty()) {
+            return;
+        }
+        for (var service : services) {
+            if (!service.getId().equals(serviceId) && !service.getPendingDelete()) {
+                requireFree(ingress, host, service);
+            }
+        }
+    }
+
+    /**
+     * Refuses ports that the cluster itself needs. Ports that the service already has are allowed: the harm is done,
+     * and updates of the service must stay possible.
+     */
+    static void requireNotOwn(ClusterState state, EndpointSpec wanted, EndpointSpec before) {
+        var own = OwnPorts.of(state.cluster(), state.nodes().values());
+        for (var port : wanted.getPortsList()) {
+            var use = own.use(port.getProtocol(), port.getPublishedPort());
+            if (use.isPresent() && before.getPortsList().stream().map(Port::of).noneMatch(Port.of(port)::equals)) {
+                throw ControlFailure.invalid("port " + port.getPublishedPort() + "/" + word(port.getProtocol())
+                        + " cannot be published: " + use.get() + "; choose another published port");
+            }
+        }
+    }
+
+    /** Refuses mesh ports on which a process of some host listens. Host-mode ports are checked by their node. */
+    static void requireNoListener(ClusterState state, EndpointSpec wanted, EndpointSpec before) {
+        for (var port : wanted.getPortsList()) {
+            if (port.getPublishMode() != PublishMode.PUBLISH_INGRESS
+                    || before.getPortsList().stream().map(Port::of).anyMatch(Port.of(port)::equals)) {
+                continue;
+            }
+            var hosts = HostListeners.at(state.nodes().values(), port.getProtocol(), port.getPublishedPort());
+            if (!hosts.isEmpty()) {
+                throw ControlFailure.invalid("port " + port.getPublishedPort() + "/" + word(port.getProtocol())
+                        + " cannot be published: a process of "
+                        + String.join(", ", hosts.subList(0, Math.min(MAX_NAMED, hosts.size())))
+                        + (hosts.size() > MAX_NAMED ? " and " + (hosts.size() - MAX_NAMED) + " other hosts" : "")
+                        + " listens there, and the service would take its place. Choose another published port, or"
+                        + " stop the process and try again some seconds later");
+            }
+        }
+    }
+
+    private static String word(PortProtocol protocol) {
+        return LetterCase.lower(protocol.name().substring("PROTOCOL_".length()));
+    }
+
+    private static void requireFree(Set<Port> ingress, Set<Port> host, Service service) {
+        Stream.concat(
+                        service.getSpec().getEndpoint().getPortsList().stream(),
+                        service.getEndpoint().getPortsList().stream())
+                .filter(port -> port.getPublishedPort() != 0)
+                .forEach(port -> {
+                    var taken = Port.of(port);
+                    var inMesh = port.getPublishMode() == PublishMode.PUBLISH_INGRESS;
+                    if (ingress.contains(taken) || (inMesh && host.contains(taken))) {
+                        throw ControlFailure.invalid("port '" + taken.number() + "' is already in use by service '"
+                                + service.getSpec().getAnnotations().getName() + "' (" + service.getId() + ") as "
+                                + (inMesh ? "an ingress port" : "a host-published port"));
+                    }
+                });
+    }
+
+    private static Set<Port> published(EndpointSpec endpoint, PublishMode mode) {
+        var ports = new HashSet<Port>();
+        for (var port : endpoint.getPortsList()) {
+            if (port.getPublishMode() == mode && port.getPublishedPort() != 0) {
+                ports.add(Port.of(port));
+            }
+        }
+        return ports;
+    }
+}

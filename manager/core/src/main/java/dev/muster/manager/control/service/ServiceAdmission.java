@@ -1,0 +1,72 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.EndpointSpec;
+import dev.muster.api.PublishMode;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.manager.control.network.Networks;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.ClusterState;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks a service's spec against the other services. Settings that the service already has are not refused: a service
+ * that could not be created today can still be scaled, repaired and relabelled. Pure.
+ *
+ * @param services the services after the change; may include the one being checked
+ * @param references the objects that the specs refer to
+ * @param ingress whether there will be a network for published ports
+ */
+public record ServiceAdmission(
+        ClusterState state, Collection<Service> services, References references, boolean ingress) {
+
+    /** Checks against the existing services and networks. */
+    static ServiceAdmission beside(ClusterState state) {
+        return new ServiceAdmission(
+                state,
+                state.services().values(),
+                References.to(state),
+                Networks.ingress(state).isPresent());
+    }
+
+    /**
+     * @param spec with its references filled in
+     * @param stored the current service; empty if it is new
+     */
+    public void require(ServiceSpec spec, Optional<Service> stored) {
+        var before = stored.map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
+        if (!runsTheSame(spec, before)) {
+            NodeRules.check(spec, references);
+        }
+        var tolerated = Set.copyOf(ServiceSpecCheck.problemsOfNames(before));
+        for (var problem : ServiceSpecCheck.problemsOfNames(spec)) {
+            if (!tolerated.contains(problem)) {
+                throw ControlFailure.invalid(problem);
+            }
+        }
+        ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
+        PublishedPorts.requireFree(
+                spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);
+        PublishedPorts.requireNotOwn(state, spec.getEndpoint(), before.getEndpoint());
+        PublishedPorts.requireNoListener(state, spec.getEndpoint(), before.getEndpoint());
+        if (!ingress && publishes(spec.getEndpoint()) && !publishes(before.getEndpoint())) {
+            throw ControlFailure.precondition("service needs ingress network, but no ingress network is present:"
+                    + " create one with 'network create --driver overlay --ingress NAME', or publish in host mode");
+        }
+        TaskLimit.require(state, services, spec, stored);
+    }
+
+    private static boolean runsTheSame(ServiceSpec spec, ServiceSpec before) {
+        return ServiceSpecCheck.withoutCredentials(spec.getTask().getContainer())
+                        .equals(ServiceSpecCheck.withoutCredentials(
+                                before.getTask().getContainer()))
+                && spec.getTask().getLogDriver().equals(before.getTask().getLogDriver());
+    }
+
+    private static boolean publishes(EndpointSpec endpoint) {
+        return endpoint.getPortsList().stream().anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.Annotations;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.ServiceVersion;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.difference.Differences;
+import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The stored revisions of a service. A revision holds the task template. The number of tasks and the update settings
+ * are not part of it, and stay unchanged when the service returns to a revision. Pure.
+ */
+public final class ServiceHistory {
+    private static final int MAX_SCALINGS = 10;
+
+    private ServiceHistory() {}
+
+    /** The change with what the history needs to know of it: who made it, from which revision, and how it scaled. */
+    static SpecChange recorded(ClusterState state, ChangeSetBuilder changes, SpecChange change) {
+        var service = change.service().toBuilder();
+        var revision = change.revision().map(ServiceRevision::toBuilder);
+        var stored = state.service(service.getId());
+        revision.ifPresent(created -> {
+            changes.actor().ifPresent(created::setActor);
+            created.setBasedOn(stored.map(Service::getRevision).orElse(0L));
+        });
+        long after = Replicas.of(service.getSpec());
+        long before = stored.map(one -> Replicas.of(one.getSpec())).orElse(after);
+        if (before != after) {
+            if (service.getScalingsCount() >= MAX_SCALINGS) {
+                service.removeScalings(0);
+            }
+            var scaling = service.addScalingsBuilder()
+                    .setAt(Timestamps.of(changes.at()))
+                    .setBefore(before)
+                    .setAfter(after);
+            changes.actor().ifPresent(scaling::setActor);
+            revision.ifPresent(created -> scaling.setRevision(created.getRevision()));
+        }
+        return new SpecChange(service.build(), revision.map(ServiceRevision.Builder::build));
+    }
+
+    /** Newest first, each with its differences from the one that it replaced. */
+    public static List<ServiceVersion> of(ClusterState state, Service service, boolean showsValues) {
+        var differences = new Differences(
+                id -> state.network(id)
+                        .map(network -> network.getSpec().getAnnotations().getName())
+                        .orElse(id),
+                showsValues);
+        var revisions = state.revisions(service.getId()).values().stream()
+                .sorted(Comparator.comparingLong(ServiceRevision::getRevision))
+                .toList();
+        var versions = new ArrayList<ServiceVersion>();
+        for (var revision : revisions) {
+            var version = ServiceVersion.newBuilder()
+                    .setRevision(revision.getRevision())
+                    .setCreatedAt(revision.getMeta().getCreatedAt())
+                    .setCurrent(revision.getRevision() == service.getRevision());
+            if (revision.hasActor()) {
+                version.setActor(revision.getActor());
+            }
+            state.revision(service.getId(), replaced(service, revision))
+                    .ifPresent(before -> version.addAllChanges(differences.between(spec(before), spec(revision))));
+            service.getScalingsList().stream()
+                    .filter(scaling -> scaling.getRevision() == revision.getRevision())
+                    .forEach(scaling -> version.addChangesBuilder()
+                            .setField("deploy.replicas")
+                            .setBefore(Long.toString(scaling.getBefore()))
+                            .setAfter(Long.toString(scaling.getAfter())));
+            versions.add(version.build());
+        }
+        Collections.reverse(versions);
+        return versions;
+    }
+
+    /** After a rollback, this is not the next lower number. Revisions that older managers stored do not name it. */
+    private static long replaced(Service service, ServiceRevision revision) {
+        if (revision.getBasedOn() > 0) {
+            return revision.getBasedOn();
+        }
+        boolean known = revision.getRevision() == service.getRevision()
+                && service.hasPreviousSpec()
+                && service.getPreviousRevision() < service.getRevision();
+        return known ? service.getPreviousRevision() : revision.getRevision() - 1;
+    }
+
+    private static ServiceSpec spec(ServiceRevision revision) {
+        return ServiceSpec.newBuilder()
+                .setAnnotations(Annotations.newBuilder()
+                        .setName(revision.getServiceName())
+                        .putAllLabels(revision.getServiceLabelsMap()))
+                .setTask(revision.getTask())
+                .setEndpoint(revision.getEndpoint())
+                .build();
+    }
+
+    /**
+     * The service's spec with the content of an earlier revision. Secrets and configs are resolved by name, so their
+     * current versions are used. The current registry credentials are used too, if there are any.
+     */
+    static ServiceSpec specAt(ClusterState state, Service service, long number) {
+        var revision = state.revision(service.getId(), number)
+                .orElseThrow(() -> ControlFailure.notFound(
+                        "revision",
+                        Long.toUnsignedString(number) + " of service "
+                                + service.getSpec().getAnnotations().getName()));
+        if (number == service.getRevision()) {
+            throw ControlFailure.precondition("service "
+                    + service.getSpec().getAnnotations().getName() + " is at revision "
+                    + Long.toUnsignedString(number) + " already");
+        }
+        var now = service.getSpec();
+        var spec = now.toBuilder().setTask(revision.getTask()).setEndpoint(revision.getEndpoint());
+        spec.getAnnotationsBuilder().clearLabels().putAllLabels(revision.getServiceLabelsMap());
+        spec.getTaskBuilder().setForceUpdate(now.getTask().getForceUpdate());
+        var container = spec.getTaskBuilder().getContainerBuilder();
+        container.getSecretsBuilderList().forEach(secret -> {
+            if (!secret.getSecretName().isEmpty()) {
+                secret.clearSecretId();
+            }
+        });
+        container.getConfigsBuilderList().forEach(config -> {
+            if (!config.getConfigName().isEmpty()) {
+                config.clearConfigId();
+            }
+        });
+        if (now.getTask().getContainer().hasPull()) {
+            container.setPull(now.getTask().getContainer().getPull());
+        }
+        return spec.build();
+    }
+}

@@ -1,0 +1,312 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.CreateServiceResponse;
+import dev.muster.api.GeneratedNames;
+import dev.muster.api.GetServiceRequest;
+import dev.muster.api.GetServiceResponse;
+import dev.muster.api.Ids;
+import dev.muster.api.ListServicesRequest;
+import dev.muster.api.ListServicesResponse;
+import dev.muster.api.PauseUpdateRequest;
+import dev.muster.api.PullOptions;
+import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.RemoveServiceResponse;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceHistoryRequest;
+import dev.muster.api.ServiceHistoryResponse;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.UpdateServiceRequest;
+import dev.muster.api.UpdateServiceRequest.AuthFrom;
+import dev.muster.api.UpdateServiceResponse;
+import dev.muster.api.check.ServiceSpecCheck;
+import dev.muster.api.container.DockerDirectory;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Filters;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.request.Redaction;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.request.VersionCheck;
+import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** Creates, inspects, updates, rolls back and removes services. */
+public final class Services {
+    private static final Set<String> FILTERS = Set.of("id", "name", "label", "mode", "runtime");
+    private static final Set<String> MODES = Set.of("replicated", "global", "replicated-job", "global-job");
+    private static final Set<String> RUNTIMES = Set.of("container", "plugin");
+
+    private final Transactions transactions;
+    private final ImagePins pins;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+
+    public Services(Transactions transactions, ImagePins pins, InstantSource clock, RandomGenerator random) {
+        this.transactions = transactions;
+        this.pins = pins;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    public CreateServiceResponse create(CreateServiceRequest request) {
+        var authorized = withAuth(request.getSpec(), request.getRegistryAuth());
+        // An invalid request is refused before a registry is asked.
+        var before = transactions.read();
+        var named = named(before, authorized);
+        ControlFailure.check(() -> ServiceSpecCheck.check(named));
+        check(before, named, "");
+        var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
+        var id = Ids.create(random);
+        var written = transactions.write("CreateService", Service.class, (state, changes) -> {
+            // The final name is chosen here: another service may have taken the first name while the registry was
+            // asked.
+            var spec = check(state, named(state, pinned.spec()), "");
+            var change = SpecChange.created(id, spec, clock.instant());
+            return put(state, changes, change);
+        });
+        var response = CreateServiceResponse.newBuilder().setService(stored(written));
+        pinned.warning().ifPresent(response::addWarnings);
+        var placement = pinned.spec().getTask().getPlacement();
+        response.addAllWarnings(binds(pinned.spec()));
+        response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
+        response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
+        return response.build();
+    }
+
+    private static List<String> binds(ServiceSpec spec) {
+        return spec.getTask().getContainer().getMountsList().stream()
+                .flatMap(mount -> DockerDirectory.warning(mount.getSource()).stream())
+                .toList();
+    }
+
+    /** The spec with a name that is free, if it came without one. */
+    private ServiceSpec named(ClusterState state, ServiceSpec spec) {
+        if (!spec.getAnnotations().getName().isEmpty()) {
+            return spec;
+        }
+        var named = spec.toBuilder();
+        named.getAnnotationsBuilder()
+                .setName(GeneratedNames.free(name -> state.serviceNamed(name).isPresent(), random));
+        return named.build();
+    }
+
+    /**
+     * The spec with its references resolved, if such a service is allowed. {@code id} is the service's id if it already
+     * exists.
+     */
+    static ServiceSpec check(ClusterState state, ServiceSpec spec, String id) {
+        var name = spec.getAnnotations().getName();
+        if (state.serviceNamed(name).filter(taken -> !taken.getId().equals(id)).isPresent()) {
+            throw ControlFailure.exists("name conflicts with an existing object: service " + name + " already exists");
+        }
+        var admission = ServiceAdmission.beside(state);
+        var resolved = admission.references().resolve(spec);
+        var stored = state.service(id);
+        admission.require(resolved, stored);
+        DependencyCheck.beside(state).require(resolved, stored.map(Service::getSpec));
+        return resolved;
+    }
+
+    /** Puts the service, and its revision if there is a new one, into the change set. */
+    public static Service put(ClusterState state, ChangeSetBuilder changes, SpecChange change) {
+        var recorded = ServiceHistory.recorded(state, changes, change);
+        boolean repeated = state.service(change.service().getId())
+                .filter(stored ->
+                        Replicas.sameSpec(stored.getSpec(), change.service().getSpec()))
+                .isPresent();
+        // The version of the whole state, not of the service: a client may have read an earlier service of the same
+        // name.
+        var service = recorded.service().toBuilder()
+                .setSpecChangedAfter(state.version())
+                .setSpecRepeatedAfter(repeated ? state.version() : 0)
+                .build();
+        DependencyCheck.rely(
+                state, service.getSpec(), state.service(service.getId()).map(Service::getSpec), changes);
+        PredefinedUse.store(state, changes, service.getSpec());
+        recorded.revision().ifPresent(changes::create);
+        if (service.getMeta().getVersion() == 0) {
+            changes.create(service);
+        } else {
+            changes.update(service);
+        }
+        return service;
+    }
+
+    public GetServiceResponse get(GetServiceRequest request) {
+        var state = transactions.read();
+        var service = Lookup.service(state, request.getId());
+        return GetServiceResponse.newBuilder()
+                .setService(PausedUpdates.explained(state, Redaction.shown(service)))
+                .setCounts(Counts.of(state, service))
+                .build();
+    }
+
+    public ListServicesResponse list(ListServicesRequest request) {
+        var filters = Filters.of(request.getFiltersList(), FILTERS);
+        var state = transactions.read();
+        var response = ListServicesResponse.newBuilder();
+        for (var service : state.services().values()) {
+            var annotations = service.getSpec().getAnnotations();
+            if (!service.getPendingDelete()
+                    && filters.prefix("id", service.getId())
+                    && filters.namePrefix("name", annotations.getName())
+                    && filters.labels("label", annotations.getLabelsMap())
+                    && filters.word("mode", mode(service.getSpec()), MODES)
+                    && filters.word("runtime", "container", RUNTIMES)) {
+                response.addServices(PausedUpdates.explained(state, Redaction.shown(service)));
+                response.putCounts(service.getId(), Counts.of(state, service));
+            }
+        }
+        return response.build();
+    }
+
+    public UpdateServiceResponse update(UpdateServiceRequest request) {
+        if (request.getRollback()) {
+            return rollBack(request);
+        }
+        var before = Lookup.service(transactions.read(), request.getId());
+        checkUpdate(before, request);
+        ControlFailure.check(() -> ServiceSpecCheck.checkChange(request.getSpec(), Optional.of(before.getSpec())));
+        var authorized = withKeptAuth(before, request);
+        var pinned =
+                pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
+        var written = transactions.write("UpdateService", Service.class, (state, changes) -> {
+            var service = Lookup.service(state, before.getId());
+            checkUpdate(service, request);
+            var resolved = check(state, pinned.spec(), service.getId());
+            Dependents.update(state, changes, service, resolved, clock.instant());
+            return put(state, changes, changed(state, service, resolved, clock.instant()));
+        });
+        var response = UpdateServiceResponse.newBuilder().setService(stored(written));
+        pinned.warning().ifPresent(response::addWarnings);
+        var placement = pinned.spec().getTask().getPlacement();
+        response.addAllWarnings(binds(pinned.spec()));
+        response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
+        response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
+        return response.build();
+    }
+
+    public static SpecChange changed(ClusterState state, Service service, ServiceSpec spec, Instant now) {
+        return SpecChange.requested(service, () -> state.tasksByService(service.getId()), spec, now);
+    }
+
+    /** The update starts no more slots. Slots in progress are finished. */
+    public UpdateServiceResponse pauseUpdate(PauseUpdateRequest request) {
+        var written = transactions.write("PauseUpdate", Service.class, (state, changes) -> {
+            var paused = PausedUpdates.onRequest(Lookup.service(state, request.getId()));
+            changes.update(paused);
+            return paused;
+        });
+        return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+    }
+
+    private UpdateServiceResponse rollBack(UpdateServiceRequest request) {
+        var written = transactions.write("RollbackService", Service.class, (state, changes) -> {
+            var service = Lookup.service(state, request.getId());
+            VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
+            var change = request.getToRevision() == 0
+                    ? SpecChange.rolledBack(service, clock.instant())
+                            .orElseThrow(() -> ControlFailure.precondition(
+                                    "service " + request.getId() + " does not have a previous spec"))
+                    : rolledBackTo(state, service, request.getToRevision());
+            check(state, change.service().getSpec(), service.getId());
+            Dependents.update(state, changes, service, change.service().getSpec(), clock.instant());
+            return put(state, changes, change);
+        });
+        return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+    }
+
+    private SpecChange rolledBackTo(ClusterState state, Service service, long revision) {
+        var spec = ServiceHistory.specAt(state, service, revision);
+        return SpecChange.rolledBackTo(service, check(state, spec, service.getId()), clock.instant());
+    }
+
+    /** The revisions that are kept, with their differences. */
+    public ServiceHistoryResponse history(ServiceHistoryRequest request) {
+        var state = transactions.read();
+        var service = Lookup.service(state, request.getId());
+        return ServiceHistoryResponse.newBuilder()
+                .addAllVersions(ServiceHistory.of(state, service, request.getShowValues()))
+                .build();
+    }
+
+    private static void checkUpdate(Service service, UpdateServiceRequest request) {
+        VersionCheck.require(request.getVersion(), service.getMeta(), service.getSpecChangedAfter());
+        var spec = request.getSpec();
+        if (!spec.getAnnotations()
+                .getName()
+                .equals(service.getSpec().getAnnotations().getName())) {
+            throw ControlFailure.unimplemented("renaming services is not supported");
+        }
+        if (!mode(spec).equals(mode(service.getSpec()))) {
+            throw ControlFailure.unimplemented("service mode change is not allowed");
+        }
+    }
+
+    public RemoveServiceResponse remove(RemoveServiceRequest request) {
+        transactions.commit("RemoveService", (state, changes) -> {
+            var service = Lookup.service(state, request.getId());
+            changes.update(service.toBuilder().setPendingDelete(true).build());
+            return service.getId();
+        });
+        return RemoveServiceResponse.getDefaultInstance();
+    }
+
+    public static String mode(ServiceSpec spec) {
+        return switch (spec.getModeCase()) {
+            case REPLICATED, MODE_NOT_SET -> "replicated";
+            case GLOBAL -> "global";
+            case REPLICATED_JOB -> "replicated-job";
+            case GLOBAL_JOB -> "global-job";
+        };
+    }
+
+    public static ServiceSpec withAuth(ServiceSpec spec, String registryAuth) {
+        if (registryAuth.isEmpty()) {
+            return spec;
+        }
+        var authorized = spec.toBuilder();
+        authorized
+                .getTaskBuilder()
+                .getContainerBuilder()
+                .setPull(PullOptions.newBuilder().setRegistryAuth(registryAuth));
+        return authorized.build();
+    }
+
+    /**
+     * Credentials are never shown, so a client that sends a spec back cannot know them. They stay unless the request
+     * has new ones.
+     */
+    private static ServiceSpec withKeptAuth(Service service, UpdateServiceRequest request) {
+        if (!request.getRegistryAuth().isEmpty()
+                || request.getSpec().getTask().getContainer().hasPull()) {
+            return withAuth(request.getSpec(), request.getRegistryAuth());
+        }
+        if (request.getRegistryAuthFrom() == AuthFrom.PREVIOUS_SPEC) {
+            if (!service.hasPreviousSpec()) {
+                throw ControlFailure.precondition(
+                        "service " + request.getId() + " does not have a previous spec to take credentials from");
+            }
+            return withAuth(request.getSpec(), auth(service.getPreviousSpec()));
+        }
+        return withAuth(request.getSpec(), auth(service.getSpec()));
+    }
+
+    public static String auth(ServiceSpec spec) {
+        return spec.getTask().getContainer().getPull().getRegistryAuth();
+    }
+
+    /** The service as currently stored, or as it was written if it has been removed since. */
+    private Service stored(Service written) {
+        return Redaction.shown(
+                transactions.afterwards().service(written.getId()).orElse(written));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.muster.manager.control.stack;
+
+import dev.muster.api.FieldChange;
+import dev.muster.api.Kind;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.StackAction;
+import dev.muster.manager.difference.Differences;
+import dev.muster.manager.state.ClusterState;
+import java.util.List;
+
+/** Describes what a deploy does to services: which fields change, and what becomes of the tasks. Pure. */
+record ServiceActions(ClusterState state, Differences differences) {
+    /** @param after the service as the deploy leaves it */
+    StackAction of(StackAction.Action action, Service after) {
+        var told = StackAction.newBuilder()
+                .setAction(action)
+                .setKind(Kind.KIND_SERVICE)
+                .setName(after.getSpec().getAnnotations().getName())
+                .setId(after.getId());
+        switch (action) {
+            case CREATE ->
+                told.addChanges(FieldChange.newBuilder()
+                        .setField("image")
+                        .setAfter(after.getSpec().getTask().getContainer().getImage()));
+            case UPDATE ->
+                told.addAllChanges(changes(state.service(after.getId()).orElseThrow(), after));
+            case REMOVE, UNCHANGED, UNRECOGNIZED -> {}
+        }
+        if (action != StackAction.Action.UNCHANGED) {
+            TaskTurnovers.of(state, after).ifPresent(told::setTasks);
+        }
+        return told.build();
+    }
+
+    private List<FieldChange> changes(Service before, Service after) {
+        return Replicas.sameSpec(before.getSpec(), after.getSpec())
+                ? List.of(FieldChange.newBuilder()
+                        .setField("update")
+                        .setBefore("paused")
+                        .setAfter("goes on")
+                        .build())
+                : differences.between(before.getSpec(), after.getSpec());
+    }
+}

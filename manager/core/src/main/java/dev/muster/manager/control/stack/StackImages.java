@@ -1,0 +1,169 @@
+package dev.muster.manager.control.stack;
+
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.ImageReference;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.service.ImagePins;
+import dev.muster.manager.control.service.Services;
+import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Decides which image each service of a stack runs. Asks the registries as the request specifies: once per image, in
+ * parallel. A service with an unchanged image keeps its digest if the registry is unreachable, so a registry outage
+ * restarts nothing.
+ */
+public final class StackImages {
+    /** The label in which a stack's service keeps its image as written in the stack file. */
+    static final String IMAGE_LABEL = "com.docker.stack.image";
+
+    /**
+     * @param services with credentials and pinned images, in the request's order
+     * @param warnings for the user
+     */
+    public record Decided(List<ServiceSpec> services, List<String> warnings) {}
+
+    private record Question(String image, String auth) {}
+
+    private final ImagePins pins;
+
+    public StackImages(ImagePins pins) {
+        this.pins = pins;
+    }
+
+    public Decided decide(ClusterState state, ApplyStackRequest request) {
+        var services = new ArrayList<ServiceSpec>();
+        var answers = new LinkedHashMap<Question, Future<ImagePins.Pinned>>();
+        var warnings = new ArrayList<String>();
+        var local = new HashMap<Integer, ImagePins.Pinned>();
+        try (var registries = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var spec : request.getStack().getServicesList()) {
+                var deployed = state.serviceNamed(spec.getAnnotations().getName());
+                var authorized = Services.withAuth(spec, auth(spec, deployed, request.getRegistryAuthsMap()));
+                if (request.getResolveImage() == ResolveImage.NEVER
+                        || asks(request.getResolveImage(), spec, deployed)) {
+                    pins.local(authorized).ifPresent(found -> local.put(services.size(), found));
+                }
+                services.add(authorized);
+                if (!local.containsKey(services.size() - 1) && asks(request.getResolveImage(), spec, deployed)) {
+                    answers.computeIfAbsent(
+                            question(authorized),
+                            question -> registries.submit(() -> pins.pin(authorized, question.auth())));
+                }
+            }
+            for (var i = 0; i < services.size(); i++) {
+                var spec = services.get(i);
+                var deployed = state.serviceNamed(spec.getAnnotations().getName());
+                if (local.containsKey(i)) {
+                    services.set(i, local.get(i).spec());
+                    local.get(i)
+                            .warning()
+                            .filter(note -> !warnings.contains(note))
+                            .ifPresent(warnings::add);
+                } else if (asks(request.getResolveImage(), spec, deployed)) {
+                    var pinned = answer(answers.get(question(spec)));
+                    if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
+                        StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
+                    }
+                    pinned.warning()
+                            .filter(warning -> !warnings.contains(warning))
+                            .ifPresent(warnings::add);
+                    services.set(
+                            i, pinned.warning().isPresent() ? asDeployed(spec, deployed) : pinnedLike(spec, pinned));
+                } else if (request.getResolveImage() == ResolveImage.CHANGED) {
+                    services.set(i, asDeployed(spec, deployed));
+                } else {
+                    services.set(i, withDeployedId(spec, deployed));
+                }
+            }
+        }
+        return new Decided(services, warnings);
+    }
+
+    private static boolean asks(ResolveImage when, ServiceSpec spec, Optional<Service> deployed) {
+        return switch (when) {
+            case ALWAYS -> true;
+            case CHANGED -> deployed.filter(service -> sameImage(spec, service)).isEmpty();
+            case NEVER -> false;
+            case UNRECOGNIZED -> throw ControlFailure.invalid("unknown choice of when to resolve images");
+        };
+    }
+
+    private static boolean sameImage(ServiceSpec spec, Service deployed) {
+        return written(spec).equals(written(deployed.getSpec()));
+    }
+
+    /** The image as written in the stack file. */
+    private static String written(ServiceSpec spec) {
+        var image = spec.getTask().getContainer().getImage();
+        return spec.getAnnotations().getLabelsOrDefault(IMAGE_LABEL, image);
+    }
+
+    private static Question question(ServiceSpec spec) {
+        return new Question(spec.getTask().getContainer().getImage(), Services.auth(spec));
+    }
+
+    private static String auth(ServiceSpec spec, Optional<Service> deployed, Map<String, String> auths) {
+        var registry = ImageReference.registryOf(spec.getTask().getContainer().getImage());
+        var given = auths.get(registry);
+        return given != null
+                ? given
+                : deployed.map(service -> Services.auth(service.getSpec())).orElse("");
+    }
+
+    /** The spec with the digest that the service runs now, if the service was deployed from the same image. */
+    private static ServiceSpec asDeployed(ServiceSpec spec, Optional<Service> deployed) {
+        return deployed.filter(service -> sameImage(spec, service))
+                .map(service -> withImage(withDeployedId(spec, deployed), service.getSpec()))
+                .orElse(spec);
+    }
+
+    /** A manager that lacks a local image of another manager restarts nothing. */
+    private static ServiceSpec withDeployedId(ServiceSpec spec, Optional<Service> deployed) {
+        return ImagePins.withId(
+                spec,
+                deployed.filter(service -> sameImage(spec, service))
+                        .flatMap(service -> ImagePins.id(service.getSpec())));
+    }
+
+    private static ServiceSpec pinnedLike(ServiceSpec spec, ImagePins.Pinned pinned) {
+        return withImage(spec, pinned.spec());
+    }
+
+    private static ServiceSpec withImage(ServiceSpec spec, ServiceSpec from) {
+        var changed = spec.toBuilder();
+        changed.getTaskBuilder()
+                .getContainerBuilder()
+                .setImage(from.getTask().getContainer().getImage());
+        if (spec.getTask().getPlacement().getPlatformsCount() == 0
+                && from.getTask().getPlacement().getPlatformsCount() > 0) {
+            changed.getTaskBuilder()
+                    .getPlacementBuilder()
+                    .addAllPlatforms(from.getTask().getPlacement().getPlatformsList());
+        }
+        return changed.build();
+    }
+
+    private static ImagePins.Pinned answer(Future<ImagePins.Pinned> pinned) {
+        try {
+            return pinned.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("resolving an image failed", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ControlFailure.unavailable("interrupted while resolving images");
+        }
+    }
+}

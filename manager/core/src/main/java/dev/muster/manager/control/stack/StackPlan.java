@@ -1,0 +1,315 @@
+package dev.muster.manager.control.stack;
+
+import com.google.protobuf.Message;
+import dev.muster.api.Config;
+import dev.muster.api.ConfigSpec;
+import dev.muster.api.FieldChange;
+import dev.muster.api.Ids;
+import dev.muster.api.Kind;
+import dev.muster.api.Names;
+import dev.muster.api.Network;
+import dev.muster.api.NetworkSpec;
+import dev.muster.api.Replicas;
+import dev.muster.api.Secret;
+import dev.muster.api.SecretSpec;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.StackAction;
+import dev.muster.api.StackSpec;
+import dev.muster.api.UpdateStatus;
+import dev.muster.manager.control.network.Networks;
+import dev.muster.manager.control.payload.Payload;
+import dev.muster.manager.control.payload.PayloadVersions;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.service.DependencyCheck;
+import dev.muster.manager.control.service.Dependents;
+import dev.muster.manager.control.service.References;
+import dev.muster.manager.control.service.ServiceAdmission;
+import dev.muster.manager.control.service.Services;
+import dev.muster.manager.difference.Differences;
+import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ObjectKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One deploy of a stack on one state: compares the stack file with the stored objects, and puts every difference into
+ * one change set. Objects that already match are left alone. One thread, used once.
+ */
+final class StackPlan {
+    private final ClusterState state;
+    private final ChangeSetBuilder changes;
+    private final StackSpec stack;
+    private final Instant now;
+    private final RandomGenerator random;
+    private final List<StackAction> actions = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<Network> newNetworks = new ArrayList<>();
+    private final PayloadVersions versions;
+    private final Dependents dependents;
+    private final StackOwnership ownership;
+
+    /** The services after the deploy, as decided so far, by id. Their ports must not conflict. */
+    private final Map<String, Service> staying;
+
+    private final Differences differences;
+    private final ServiceActions told;
+
+    /**
+     * @param actions in the order in which people expect them to be carried out
+     * @param notes effects that the user may not expect
+     */
+    record Decided(List<StackAction> actions, List<String> notes) {}
+
+    /** @param showsValues whether to show values that may be passwords */
+    StackPlan(
+            ClusterState state,
+            ChangeSetBuilder changes,
+            StackSpec stack,
+            boolean showsValues,
+            Instant now,
+            RandomGenerator random) {
+        this.state = state;
+        this.changes = changes;
+        this.stack = stack;
+        this.now = now;
+        this.random = random;
+        this.versions = new PayloadVersions(state, changes);
+        this.dependents = new Dependents(state);
+        this.ownership = new StackOwnership(state, stack);
+        this.staying = new TreeMap<>(state.services());
+        this.differences = new Differences(this::networkName, showsValues);
+        this.told = new ServiceActions(state, differences);
+    }
+
+    private String networkName(String id) {
+        return Stream.concat(newNetworks.stream(), state.network(id).stream())
+                .filter(network -> network.getId().equals(id))
+                .map(network -> network.getSpec().getAnnotations().getName())
+                .findFirst()
+                .orElse(id);
+    }
+
+    /**
+     * Puts the necessary changes into the change set, and returns their description.
+     *
+     * @param services the stack's services, with their final credentials and images
+     * @param prune whether to remove objects that the stack no longer names
+     */
+    Decided decide(Collection<ServiceSpec> services, boolean prune) {
+        StackCheck.externals(state, stack);
+        notes.addAll(ownership.ownExternals());
+        notes.addAll(StackVolumes.check(state, stack.getNamespace(), services));
+        if (prune) {
+            pruneServices();
+        }
+        stack.getNetworksList().forEach(this::network);
+        stack.getSecretsList().forEach(secret -> payload(wanted(secret)));
+        stack.getConfigsList().forEach(config -> payload(wanted(config)));
+        // A service of the stack holds no port until it is processed, so that two services can swap their ports.
+        for (var spec : services) {
+            state.serviceNamed(spec.getAnnotations().getName()).ifPresent(stored -> {
+                ownership.require(stored);
+                staying.remove(stored.getId());
+            });
+        }
+        DependencyOrder.of(services).forEach(this::service);
+        followers(services);
+        dependencies(services);
+        if (!prune) {
+            return new Decided(actions, notes);
+        }
+        // Done last, because only now is it known which objects the services use.
+        var leftovers = new StackPrune(state, changes, stack, staying.values());
+        actions.addAll(leftovers.decide());
+        notes.addAll(leftovers.kept());
+        return new Decided(actions, notes);
+    }
+
+    private void pruneServices() {
+        for (var service : state.services().values()) {
+            var name = service.getSpec().getAnnotations().getName();
+            if (!service.getPendingDelete()
+                    && StackCheck.in(stack.getNamespace(), service.getSpec().getAnnotations())
+                    && stack.getServicesList().stream()
+                            .noneMatch(spec -> spec.getAnnotations().getName().equalsIgnoreCase(name))) {
+                var leaving = service.toBuilder().setPendingDelete(true).build();
+                changes.update(leaving);
+                staying.remove(service.getId());
+                actions.add(told.of(StackAction.Action.REMOVE, leaving));
+            }
+        }
+    }
+
+    /** An existing network stays unchanged, because its addresses are in use. */
+    private void network(NetworkSpec spec) {
+        var name = spec.getAnnotations().getName();
+        var stored = state.networkNamed(name);
+        if (stored.isPresent()) {
+            if (!ownership.owns(stored.get().getSpec().getAnnotations())) {
+                notes.add(ownership.share(stored.get()));
+            } else if (stored.get().getRetired()) {
+                changes.update(stored.get().toBuilder().clearRetired().build());
+            }
+            var different = differences.between(stored.get().getSpec(), spec).stream()
+                    .map(FieldChange::getField)
+                    .collect(Collectors.joining(", "));
+            if (!different.isEmpty()) {
+                notes.add("network " + name + " stays as it was made, though the stack files have another " + different
+                        + ": networks do not change. Give it another name, or remove it first");
+            }
+            act(
+                    StackAction.Action.UNCHANGED,
+                    Kind.KIND_NETWORK,
+                    name,
+                    stored.get().getId());
+            return;
+        }
+        StackCheck.within("network " + name, () -> {
+            var network = Networks.created(state, Ids.create(random), spec);
+            newNetworks.add(network);
+            create(network, Kind.KIND_NETWORK, name, network.getId());
+        });
+    }
+
+    private void payload(Payload wanted) {
+        var kind = wanted.key().kind();
+        var name = wanted.annotations().getName();
+        var stored = state.idNamed(kind, name)
+                .flatMap(id -> state.object(new ObjectKey(kind, id)))
+                .map(Payload::new);
+        if (stored.isPresent() && !ownership.owns(stored.get().annotations())) {
+            notes.add(ownership.share(stored.get(), wanted));
+            act(StackAction.Action.UNCHANGED, kind, name, stored.get().key().id());
+            return;
+        }
+        var current = stored.map(there -> versions.put(there, wanted)).orElseGet(() -> versions.create(wanted));
+        var action = stored.map(
+                        there -> there.equals(current) ? StackAction.Action.UNCHANGED : StackAction.Action.UPDATE)
+                .orElse(StackAction.Action.CREATE);
+        act(action, kind, name, current.key().id());
+        stored.filter(there -> action == StackAction.Action.UPDATE)
+                .map(there -> differences.between(there.spec(), current.spec()))
+                .ifPresent(changed -> actions.add(
+                        actions.removeLast().toBuilder().addAllChanges(changed).build()));
+    }
+
+    private Payload wanted(SecretSpec spec) {
+        return new Payload(
+                Secret.newBuilder().setId(Ids.create(random)).setSpec(spec).build());
+    }
+
+    private Payload wanted(ConfigSpec spec) {
+        return new Payload(
+                Config.newBuilder().setId(Ids.create(random)).setSpec(spec).build());
+    }
+
+    /**
+     * Updates services outside the file (of other stacks, or dropped from this one): they get the new secrets and
+     * configs too, or restart with their dependencies in the stack.
+     */
+    private void followers(Collection<ServiceSpec> services) {
+        var done = services.stream()
+                .map(spec -> Names.key(spec.getAnnotations().getName()))
+                .collect(Collectors.toSet());
+        var followers = new ArrayList<>(versions.followers());
+        dependents.all().forEach(service -> followers.add(service.getSpec()));
+        for (var spec : followers) {
+            var name = spec.getAnnotations().getName();
+            boolean stays = state.idNamed(Kind.KIND_SERVICE, name)
+                    .filter(staying::containsKey)
+                    .isPresent();
+            if (stays && done.add(Names.key(name))) {
+                service(spec);
+            }
+        }
+    }
+
+    private void dependencies(Collection<ServiceSpec> services) {
+        if (services.stream().allMatch(spec -> spec.getDependenciesCount() == 0)) {
+            return;
+        }
+        var check = DependencyCheck.among(staying.values());
+        for (var spec : services) {
+            var name = spec.getAnnotations().getName();
+            StackCheck.within(
+                    "service " + name,
+                    () -> check.require(spec, state.serviceNamed(name).map(Service::getSpec)));
+        }
+    }
+
+    private void service(ServiceSpec spec) {
+        var name = spec.getAnnotations().getName();
+        StackCheck.within("service " + name, () -> {
+            var references = References.to(state).before(newNetworks, versions.secrets(), versions.configs());
+            var resolved = references.resolve(spec);
+            var stored = state.serviceNamed(name);
+            new ServiceAdmission(state, staying.values(), references, hasIngress()).require(resolved, stored);
+            if (stored.isEmpty()) {
+                var created = Services.put(state, changes, SpecChange.created(Ids.create(random), resolved, now));
+                staying.put(created.getId(), created);
+                actions.add(told.of(StackAction.Action.CREATE, created));
+            } else {
+                update(stored.get(), resolved);
+            }
+        });
+    }
+
+    private boolean hasIngress() {
+        return Networks.ingress(state).isPresent()
+                || newNetworks.stream().anyMatch(network -> network.getSpec().getIngress());
+    }
+
+    private void update(Service stored, ServiceSpec spec) {
+        if (!Services.mode(spec).equals(Services.mode(stored.getSpec()))) {
+            throw ControlFailure.unimplemented("service mode change is not allowed");
+        }
+        // A forced restart is not part of the file. A new deploy must keep the counter, or the tasks would restart
+        // again.
+        var forced = spec.toBuilder();
+        forced.getTaskBuilder().setForceUpdate(stored.getSpec().getTask().getForceUpdate());
+        var wanted = dependents.renewed(forced.build());
+        dependents.updated(stored.getSpec(), wanted);
+        var next = stored.toBuilder().setSpec(wanted);
+        if (!wanted.getEndpoint().equals(stored.getSpec().getEndpoint())) {
+            next.clearEndpoint();
+        }
+        staying.put(stored.getId(), next.build());
+        if (Replicas.sameSpec(wanted, stored.getSpec()) && !paused(stored)) {
+            actions.add(told.of(StackAction.Action.UNCHANGED, stored));
+            return;
+        }
+        var changed = Services.put(state, changes, Services.changed(state, stored, wanted, now));
+        actions.add(told.of(StackAction.Action.UPDATE, changed));
+    }
+
+    /** Deploying again resumes a paused update. */
+    private static boolean paused(Service service) {
+        var update = service.getUpdateStatus().getState();
+        return update == UpdateStatus.State.PAUSED || update == UpdateStatus.State.ROLLBACK_PAUSED;
+    }
+
+    private void create(Message object, Kind kind, String name, String id) {
+        changes.create(object);
+        act(StackAction.Action.CREATE, kind, name, id);
+    }
+
+    private void act(StackAction.Action action, Kind kind, String name, String id) {
+        actions.add(StackAction.newBuilder()
+                .setAction(action)
+                .setKind(kind)
+                .setName(name)
+                .setId(id)
+                .build());
+    }
+}

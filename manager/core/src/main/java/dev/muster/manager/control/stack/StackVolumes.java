@@ -1,0 +1,61 @@
+package dev.muster.manager.control.stack;
+
+import dev.muster.api.Mount;
+import dev.muster.api.ServiceSpec;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds volumes whose name STACK_KEY is also that of another stack's volume. Volumes exist only on nodes, so their
+ * stacks are read from the mounts of services. An external volume has no stack there, and a name of another form was
+ * chosen on purpose. Pure.
+ */
+final class StackVolumes {
+    private StackVolumes() {}
+
+    private record Volume(String name, String stack) {}
+
+    /** The notes about such volumes that the stack uses already. Fails if it would begin to use one. */
+    static List<String> check(ClusterState state, String stack, Collection<ServiceSpec> services) {
+        var deployed = state.services().values().stream()
+                .flatMap(service -> volumes(service.getSpec()))
+                .collect(Collectors.groupingBy(Volume::name, Collectors.mapping(Volume::stack, Collectors.toSet())));
+        var notes = new ArrayList<String>();
+        for (var volume :
+                services.stream().flatMap(StackVolumes::volumes).distinct().toList()) {
+            var owners = deployed.getOrDefault(volume.name(), Set.of());
+            var other = owners.stream()
+                    .filter(owner -> !owner.equals(stack))
+                    .sorted()
+                    .findFirst();
+            if (other.isEmpty()) {
+                continue;
+            }
+            var advice = "mark it external, or give it another name";
+            if (!owners.contains(stack)) {
+                throw ControlFailure.exists("volume " + volume.name() + " exists and is not part of stack " + stack
+                        + ", but of stack " + other.get() + "; " + advice);
+            }
+            notes.add("volume " + volume.name() + " is also a volume of stack " + other.get()
+                    + ", so both stacks have the same data on a node: " + advice);
+        }
+        return notes;
+    }
+
+    private static Stream<Volume> volumes(ServiceSpec service) {
+        return service.getTask().getContainer().getMountsList().stream()
+                .filter(mount -> mount.getType() == Mount.Type.VOLUME)
+                .map(mount -> new Volume(
+                        mount.getSource(), mount.getVolume().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, "")))
+                .filter(volume -> !volume.stack().isEmpty() && volume.name().startsWith(volume.stack() + "_"))
+                // Only a chosen name can have placeholders.
+                .filter(volume -> !volume.name().contains("{{"));
+    }
+}

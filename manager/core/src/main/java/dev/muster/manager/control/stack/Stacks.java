@@ -1,0 +1,157 @@
+package dev.muster.manager.control.stack;
+
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.Kind;
+import dev.muster.api.Names;
+import dev.muster.api.RemoveStackRequest;
+import dev.muster.api.RemoveStackResponse;
+import dev.muster.api.Stack;
+import dev.muster.api.StackAction;
+import dev.muster.api.StackSpec;
+import dev.muster.manager.control.network.Networks;
+import dev.muster.manager.control.payload.Payload;
+import dev.muster.manager.control.payload.PayloadUse;
+import dev.muster.manager.control.request.StackCheck;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.service.ImagePins;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Stacks: all of a stack's objects are deployed, or removed, in one change. */
+public final class Stacks {
+    private final Transactions transactions;
+    private final StackImages images;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+
+    public Stacks(Transactions transactions, ImagePins pins, InstantSource clock, RandomGenerator random) {
+        this.transactions = transactions;
+        this.images = new StackImages(pins);
+        this.clock = clock;
+        this.random = random;
+    }
+
+    public ApplyStackResponse apply(ApplyStackRequest request) {
+        var labelled =
+                request.toBuilder().setStack(labelled(request.getStack())).build();
+        StackCheck.check(labelled.getStack());
+        var before = transactions.read();
+        // An invalid stack is refused before registries are asked.
+        plan(before, scratch(), labelled).decide(labelled.getStack().getServicesList(), labelled.getPrune());
+        var decided = images.decide(before, labelled);
+        var plan = request.getDryRun()
+                ? plan(before, scratch(), labelled).decide(decided.services(), labelled.getPrune())
+                : transactions.commit("ApplyStack", (state, changes) -> {
+                    StackRecords.keep(state, changes, labelled);
+                    var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
+                    PlanIds.require(state, labelled, done.actions());
+                    return done;
+                });
+        var response = ApplyStackResponse.newBuilder()
+                .addAllActions(plan.actions())
+                .addAllWarnings(decided.warnings())
+                .addAllWarnings(plan.notes());
+        if (request.getDryRun()) {
+            response.setPlanId(PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions()));
+        }
+        for (var network : labelled.getStack().getNetworksList()) {
+            if (before.networkNamed(network.getAnnotations().getName()).isEmpty()) {
+                response.addAllWarnings(Networks.warnings(before, network));
+            }
+        }
+        return response.build();
+    }
+
+    private StackPlan plan(ClusterState state, ChangeSetBuilder changes, ApplyStackRequest request) {
+        return new StackPlan(state, changes, request.getStack(), request.getShowValues(), clock.instant(), random);
+    }
+
+    private ChangeSetBuilder scratch() {
+        return new ChangeSetBuilder(clock.instant(), "ApplyStack");
+    }
+
+    /** Labels every object with its stack. Removing the stack relies on this label. */
+    private static StackSpec labelled(StackSpec stack) {
+        var namespace = stack.getNamespace();
+        var labelled = stack.toBuilder();
+        labelled.getNetworksBuilderList()
+                .forEach(network -> network.getAnnotationsBuilder().putLabels(StackCheck.NAMESPACE_LABEL, namespace));
+        labelled.getSecretsBuilderList()
+                .forEach(secret -> secret.getAnnotationsBuilder().putLabels(StackCheck.NAMESPACE_LABEL, namespace));
+        labelled.getConfigsBuilderList()
+                .forEach(config -> config.getAnnotationsBuilder().putLabels(StackCheck.NAMESPACE_LABEL, namespace));
+        labelled.getServicesBuilderList()
+                .forEach(service -> service.getAnnotationsBuilder().putLabels(StackCheck.NAMESPACE_LABEL, namespace));
+        return labelled.build();
+    }
+
+    public RemoveStackResponse remove(RemoveStackRequest request) {
+        StackCheck.namespace(request.getNamespace());
+        var actions = transactions.commit("RemoveStack", (state, changes) -> {
+            var removed = new ArrayList<StackAction>();
+            StackRecords.forget(state, changes, request.getNamespace());
+            StackCheck.within("nothing removed", () -> removed.addAll(remove(state, changes, request.getNamespace())));
+            return removed;
+        });
+        return RemoveStackResponse.newBuilder().addAllActions(actions).build();
+    }
+
+    private static List<StackAction> remove(ClusterState state, ChangeSetBuilder changes, String namespace) {
+        var actions = new ArrayList<StackAction>();
+        var leaving = new HashSet<String>();
+        for (var service : state.services().values()) {
+            var annotations = service.getSpec().getAnnotations();
+            if (!service.getPendingDelete() && StackCheck.in(namespace, annotations)) {
+                leaving.add(service.getId());
+                changes.update(service.toBuilder().setPendingDelete(true).build());
+                actions.add(removed(Kind.KIND_SERVICE, annotations.getName(), service.getId()));
+            }
+        }
+        for (var objects : List.of(state.objects(Kind.KIND_SECRET), state.objects(Kind.KIND_CONFIG))) {
+            for (var object : objects.values()) {
+                var payload = new Payload(object);
+                if (StackCheck.in(namespace, payload.annotations())) {
+                    PayloadUse.requireNone(state, payload, leaving);
+                    changes.delete(object);
+                    var name = payload.annotations().getName();
+                    if (!Names.isEarlierVersion(name)) {
+                        actions.add(removed(
+                                payload.key().kind(), name, payload.key().id()));
+                    }
+                }
+            }
+        }
+        for (var network : state.networks().values()) {
+            var annotations = network.getSpec().getAnnotations();
+            if (!network.getPendingDelete() && StackCheck.in(namespace, annotations)) {
+                Networks.requireUnused(state, network, leaving);
+                changes.update(network.toBuilder().setPendingDelete(true).build());
+                actions.add(removed(Kind.KIND_NETWORK, annotations.getName(), network.getId()));
+            }
+        }
+        return actions;
+    }
+
+    private static StackAction removed(Kind kind, String name, String id) {
+        return StackAction.newBuilder()
+                .setAction(StackAction.Action.REMOVE)
+                .setKind(kind)
+                .setName(name)
+                .setId(id)
+                .build();
+    }
+
+    /** The variables that had a value in the stack's last deploy; empty if that is not known. */
+    public Optional<List<String>> variables(String stack) {
+        return Optional.ofNullable(transactions.read().stacks().get(stack))
+                .filter(Stack::hasVariables)
+                .map(record -> record.getVariables().getNamesList());
+    }
+}

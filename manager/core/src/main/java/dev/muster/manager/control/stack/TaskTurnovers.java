@@ -1,0 +1,142 @@
+package dev.muster.manager.control.stack;
+
+import dev.muster.api.Availability;
+import dev.muster.api.Node;
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.api.TaskTurnover;
+import dev.muster.api.UpdateConfig;
+import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.revision.Dirtiness;
+import dev.muster.manager.state.ClusterState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Predicts which tasks a change of a service replaces, starts and stops, if nothing fails meanwhile. Pure. */
+final class TaskTurnovers {
+    /** A longer list of names would not be read. */
+    private static final int MAX_NAMES = 100;
+
+    private TaskTurnovers() {}
+
+    /**
+     * Compares the existing tasks with the tasks that the service will need.
+     *
+     * @param service the service after the change; with a new revision if its tasks change
+     * @return empty if all tasks stay as they are
+     */
+    static Optional<TaskTurnover> of(ClusterState state, Service service) {
+        var living = new ArrayList<Task>();
+        state.slots(service.getId())
+                .values()
+                .forEach(slot -> slot.values().stream()
+                        .filter(TaskStates::active)
+                        .findFirst()
+                        .ifPresent(living::add));
+        var turnover = service.getPendingDelete()
+                ? TaskTurnover.newBuilder().setStopped(living.size())
+                : switch (service.getSpec().getModeCase()) {
+                    case REPLICATED, MODE_NOT_SET -> replicated(state, service, living);
+                    case GLOBAL -> global(state, service, living);
+                    case REPLICATED_JOB, GLOBAL_JOB -> job(state, service, living);
+                };
+        if (turnover.getReplacedTotal() + turnover.getStarted() > 0) {
+            service.getSpec().getDependenciesList().forEach(other -> turnover.addWaitsFor(other.getService()));
+        }
+        return turnover.getReplacedTotal() + turnover.getStarted() + turnover.getStopped() == 0
+                ? Optional.empty()
+                : Optional.of(turnover.build());
+    }
+
+    private static TaskTurnover.Builder replicated(ClusterState state, Service service, List<Task> living) {
+        long wanted = Replicas.of(service.getSpec());
+        long surplus = Math.max(0, living.size() - wanted);
+        var outdated = living.stream()
+                .filter(task -> isOutdated(state, service, task))
+                .sorted(Comparator.comparingLong(Task::getSlot))
+                .toList();
+        // The orchestrator chooses which tasks to stop, so it is not yet known which tasks remain to be replaced.
+        var turnover = surplus > 0
+                ? TaskTurnover.newBuilder().setReplacedTotal(Math.min(outdated.size(), wanted))
+                : replaced(outdated.stream().map(task -> "" + task.getSlot()).toList(), service);
+        return update(turnover, service).setStopped(surplus).setStarted(Math.max(0, wanted - living.size()));
+    }
+
+    private static TaskTurnover.Builder global(ClusterState state, Service service, List<Task> living) {
+        var fits = fitting(service.getSpec());
+        var staying = living.stream()
+                .filter(task -> state.node(task.getNodeId()).filter(fits).isPresent())
+                .toList();
+        var outdated = staying.stream()
+                .filter(task ->
+                        state.node(task.getNodeId()).orElseThrow().getSpec().getAvailability()
+                                == Availability.AVAILABILITY_ACTIVE)
+                .filter(task -> isOutdated(state, service, task))
+                .sorted(Comparator.comparing(Task::getNodeId))
+                .map(task -> state.node(task.getNodeId())
+                        .orElseThrow()
+                        .getDescription()
+                        .getHostname())
+                .toList();
+        long empty = state.nodes().values().stream()
+                .filter(NodeEligibility::takesTasks)
+                .filter(fits)
+                .filter(node ->
+                        staying.stream().noneMatch(task -> task.getNodeId().equals(node.getId())))
+                .count();
+        return update(replaced(outdated, service), service)
+                .setStopped(living.size() - staying.size())
+                .setStarted(empty);
+    }
+
+    /** A changed job starts again from the beginning. */
+    private static TaskTurnover.Builder job(ClusterState state, Service service, List<Task> living) {
+        var job = service.getSpec().getReplicatedJob();
+
+        long started = service.getSpec().hasReplicatedJob()
+                ? Math.min(Replicas.maxConcurrent(job), Replicas.totalCompletions(job))
+                : state.nodes().values().stream()
+                        .filter(NodeEligibility::takesTasks)
+                        .filter(fitting(service.getSpec()))
+                        .count();
+        return TaskTurnover.newBuilder().setStarted(started).setStopped(living.size());
+    }
+
+    private static Predicate<Node> fitting(ServiceSpec spec) {
+        var placement = spec.getTask().getPlacement();
+        var constraints = Constraints.of(placement.getConstraintsList());
+        return node -> constraints.matches(node) && Platforms.fits(placement.getPlatformsList(), node);
+    }
+
+    private static boolean isOutdated(ClusterState state, Service service, Task task) {
+        return Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId()));
+    }
+
+    /** @param places slots, or hosts, in the order in which updates take them */
+    private static TaskTurnover.Builder replaced(List<String> places, Service service) {
+        var name = service.getSpec().getAnnotations().getName();
+        return TaskTurnover.newBuilder()
+                .setReplacedTotal(places.size())
+                .addAllReplaced(places.stream()
+                        .limit(MAX_NAMES)
+                        .map(place -> name + "." + place)
+                        .toList());
+    }
+
+    private static TaskTurnover.Builder update(TaskTurnover.Builder turnover, Service service) {
+        return turnover.getReplacedTotal() == 0
+                ? turnover
+                : turnover.setUpdate(
+                        service.getSpec().hasUpdate()
+                                ? service.getSpec().getUpdate()
+                                : UpdateConfig.newBuilder().setParallelism(1).build());
+    }
+}

@@ -1,0 +1,63 @@
+package dev.muster.manager.control.user;
+
+import dev.muster.api.AuditEntry;
+import dev.muster.api.Cluster;
+import dev.muster.api.DashboardState;
+import dev.muster.http.HttpCaller;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.login.SessionEnds;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.UnaryOperator;
+
+/**
+ * The dashboard state that all managers share: whether the dashboard is open, and which sessions have ended. Any
+ * thread; blocks.
+ */
+public final class SharedDashboard {
+    private final Transactions transactions;
+    private final InstantSource clock;
+
+    public SharedDashboard(Transactions transactions, InstantSource clock) {
+        this.transactions = transactions;
+        this.clock = clock;
+    }
+
+    /** From now on every manager serves the dashboard. */
+    public void open() {
+        change("OpenDashboard", state -> state.toBuilder().setOpened(true).build());
+    }
+
+    /**
+     * Ends a session on all managers.
+     *
+     * @param name the user's name, as stored in the session
+     */
+    public void end(String name, Instant began) {
+        change("Logout", state -> SessionEnds.end(state, name, began, clock.instant()));
+    }
+
+    /** Ends all current sessions of somebody without an account: root, or a person of an identity provider. */
+    void endAll(String name) {
+        String stored = name.equals(HttpCaller.ROOT.name()) ? SessionEnds.OF_LINK : name;
+        change("EndSessions", state -> SessionEnds.endAll(state, stored, clock.instant()));
+    }
+
+    /** Records that the caller has signed in with a link or an identity provider. */
+    public void noteLogin() {
+        transactions.note(AuditEntry.newBuilder().setAction("Login").build());
+    }
+
+    private void change(String origin, UnaryOperator<DashboardState> change) {
+        transactions.commit(origin, (state, changes) -> {
+            Cluster cluster = state.cluster()
+                    .orElseThrow(() -> ControlFailure.unavailable("this manager does not know the cluster yet"));
+            DashboardState next = change.apply(cluster.getDashboard());
+            if (!next.equals(cluster.getDashboard())) {
+                changes.update(cluster.toBuilder().setDashboard(next).build());
+            }
+            return next;
+        });
+    }
+}

@@ -1,0 +1,276 @@
+package dev.muster.manager.control.user;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.muster.api.Actor;
+import dev.muster.api.CreateUserRequest;
+import dev.muster.api.CreateUserResponse;
+import dev.muster.api.Ids;
+import dev.muster.api.ListUsersRequest;
+import dev.muster.api.ListUsersResponse;
+import dev.muster.api.PasswordHash;
+import dev.muster.api.RemoveUserRequest;
+import dev.muster.api.RemoveUserResponse;
+import dev.muster.api.ShownText;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateUserRequest;
+import dev.muster.api.UpdateUserResponse;
+import dev.muster.api.User;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.UserRole;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.login.LoginDelays;
+import dev.muster.manager.login.Passwords;
+import dev.muster.manager.login.SessionEnds;
+import dev.muster.manager.login.SignIn;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.write.CurrentActor;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/**
+ * The users who may use the dashboard: each with a role and a password. The last admin cannot be removed or demoted.
+ */
+public final class Users {
+    private static final System.Logger LOG = System.getLogger(Users.class.getName());
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.@-]{0,63}");
+    private static final String ROOT = HttpCaller.ROOT.name();
+    private static final int MIN_PASSWORD = 12;
+
+    /** A longer password is only an attempt to keep the manager busy. */
+    private static final int MAX_PASSWORD = 1024;
+
+    private static final int MAX = 1000;
+    private static final Duration WHEN_BUSY = Duration.ofSeconds(1);
+
+    private final Transactions transactions;
+    private final Passwords passwords;
+    private final LoginDelays delays = new LoginDelays();
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final SecureRandom secrets;
+
+    public Users(
+            Transactions transactions,
+            Passwords passwords,
+            InstantSource clock,
+            RandomGenerator random,
+            SecureRandom secrets) {
+        this.secrets = secrets;
+        this.transactions = transactions;
+        this.passwords = passwords;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    public CreateUserResponse create(CreateUserRequest request) {
+        var name = request.getName();
+        if (!NAME.matcher(name).matches()) {
+            throw ControlFailure.invalid("invalid user name '" + name
+                    + "': 1 to 64 letters, digits and ._@- are allowed, a letter or a digit first");
+        }
+        if (name.equalsIgnoreCase(ROOT)) {
+            throw ControlFailure.invalid("the name " + name
+                    + " is reserved for a manager's socket and the links of `muster dashboard`: choose another one");
+        }
+        boolean program = request.getRole().equals(MetricsTokens.ROLE)
+                && request.getPassword().isEmpty();
+        var role = program ? MetricsTokens.ROLE : role(request.getRole()).word();
+        var token = program ? name + ":" + Invitations.secret(secrets) : "";
+        requireFree(transactions.read(), name);
+        var user = User.newBuilder()
+                .setId(Ids.create(random))
+                .setName(name)
+                .setRole(role)
+                .setPassword(program ? MetricsTokens.kept(token) : kept(request.getPassword()))
+                .build();
+        var created = transactions.write("CreateUser", User.class, (state, changes) -> {
+            requireFree(state, name);
+            changes.create(user);
+            return user;
+        });
+        return CreateUserResponse.newBuilder()
+                .setUser(shown(created))
+                .setToken(token)
+                .build();
+    }
+
+    private static void requireFree(ClusterState state, String name) {
+        if (state.userNamed(name).isPresent()) {
+            throw ControlFailure.exists("user " + name + " already exists");
+        }
+        if (state.users().size() >= MAX) {
+            throw ControlFailure.precondition("there are " + MAX + " users already: remove those that are not needed");
+        }
+    }
+
+    private static UserRole role(String word) {
+        return UserRole.of(word)
+                .orElseThrow(() -> ControlFailure.invalid(
+                        "invalid role '" + word + "': it is viewer, responder, operator or admin"));
+    }
+
+    PasswordHash kept(String password) {
+        int length = password.codePointCount(0, password.length());
+        if (length < MIN_PASSWORD || length > MAX_PASSWORD) {
+            throw ControlFailure.invalid("a password has " + MIN_PASSWORD + " characters at least and " + MAX_PASSWORD
+                    + " at most: this one has " + length);
+        }
+        return passwords
+                .keep(password)
+                .orElseThrow(() -> ControlFailure.unavailable("too many passwords are being checked: try again"));
+    }
+
+    public ListUsersResponse list(ListUsersRequest request) {
+        var response = ListUsersResponse.newBuilder();
+        transactions.read().users().values().forEach(user -> response.addUsers(shown(user)));
+        return response.build();
+    }
+
+    /** A change of role or password ends all sessions of the user. */
+    public UpdateUserResponse update(UpdateUserRequest request) {
+        var name = request.getName();
+        if (request.getEndSessions() && (name.equals(ROOT) || name.startsWith(SessionEnds.OF_PROVIDER))) {
+            new SharedDashboard(transactions, clock).endAll(name);
+            // A cluster may have an account named root from an earlier version.
+            if (transactions.afterwards().userNamed(name).isEmpty()
+                    && request.getRole().isEmpty()
+                    && request.getPassword().isEmpty()) {
+                return UpdateUserResponse.newBuilder()
+                        .setUser(User.newBuilder().setName(name))
+                        .build();
+            }
+        }
+        var role =
+                Optional.of(request.getRole()).filter(word -> !word.isEmpty()).map(Users::role);
+        find(transactions.read(), request.getName());
+        var password = Optional.of(request.getPassword())
+                .filter(given -> !given.isEmpty())
+                .map(this::kept);
+        var updated = transactions.write("UpdateUser", User.class, (state, changes) -> {
+            var user = person(state, request.getName());
+            var next = user.toBuilder();
+            role.ifPresent(given -> next.setRole(given.word()));
+            password.ifPresent(next::setPassword);
+            if (request.getEndSessions() || !next.build().equals(user)) {
+                next.setSessionEpoch(user.getSessionEpoch() + 1);
+                requireOtherAdmin(state, changes, user, next.build());
+                changes.update(next.build());
+            }
+            return next.build();
+        });
+        return UpdateUserResponse.newBuilder().setUser(shown(updated)).build();
+    }
+
+    public RemoveUserResponse remove(RemoveUserRequest request) {
+        transactions.commit("RemoveUser", (state, changes) -> {
+            var user = find(state, request.getName());
+            requireOtherAdmin(state, changes, user, User.getDefaultInstance());
+            changes.delete(user);
+            return user;
+        });
+        return RemoveUserResponse.getDefaultInstance();
+    }
+
+    static User person(ClusterState state, String name) {
+        return Optional.of(find(state, name))
+                .filter(MetricsTokens::isPerson)
+                .orElseThrow(() -> ControlFailure.precondition(
+                        name + " is a token for metrics: it cannot be changed, only removed"));
+    }
+
+    private static User find(ClusterState state, String name) {
+        return state.userNamed(name).orElseThrow(() -> ControlFailure.notFound("user", name));
+    }
+
+    /**
+     * The change requires that the other admin is unchanged, so that two admins cannot demote each other concurrently.
+     */
+    private static void requireOtherAdmin(ClusterState state, ChangeSetBuilder changes, User before, User after) {
+        if (isAdmin(before) && !isAdmin(after)) {
+            changes.require(state.users().values().stream()
+                    .filter(user -> isAdmin(user) && !user.getId().equals(before.getId()))
+                    .findFirst()
+                    .orElseThrow(() -> ControlFailure.precondition(
+                            "user " + before.getName() + " is the last admin: give another user that role first")));
+        }
+    }
+
+    private static boolean isAdmin(User user) {
+        return user.getRole().equals(UserRole.ADMIN.word());
+    }
+
+    /**
+     * Checks a name and a password. Successful logins go into the audit log. Failed logins go only into this manager's
+     * journal, because outsiders must not be able to fill the managers' log.
+     *
+     * @param address where the request comes from
+     * @param known whether the browser was signed in as this user before; if so, guesses by others do not delay it
+     */
+    public SignIn signIn(String name, String password, String address, boolean known) {
+        var outcome = check(transactions::read, name, password, address, known);
+        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(signedIn(user, address))) : outcome;
+    }
+
+    /** The same for a manager that has no leader: it uses the accounts that it knows, and stores nothing. */
+    public SignIn signInLocally(String name, String password, String address, boolean known) {
+        var outcome = check(transactions::afterwards, name, password, address, known);
+        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(user)) : outcome;
+    }
+
+    private SignIn check(Supplier<ClusterState> state, String name, String password, String address, boolean known) {
+        var now = clock.instant();
+        var delay = known ? Duration.ZERO : delays.wait(name, address, now);
+        if (delay.isPositive()) {
+            return new SignIn.Later(delay);
+        }
+        if (password.length() > MAX_PASSWORD || !NAME.matcher(name).matches()) {
+            return new SignIn.Unknown();
+        }
+        var user = state.get().userNamed(name).filter(MetricsTokens::isPerson);
+        var right = passwords.check(password, user.map(User::getPassword));
+        if (right.isEmpty()) {
+            return new SignIn.Later(WHEN_BUSY);
+        }
+        if (!right.get()) {
+            delays.failed(name, address, now);
+            LOG.log(WARNING, "failed login as {0} from {1}", ShownText.line(name), address);
+            return new SignIn.Unknown();
+        }
+        delays.succeeded(name, address);
+        return new SignIn.Known(user.orElseThrow());
+    }
+
+    private User signedIn(User user, String address) {
+        var actor =
+                Actor.newBuilder().setName(user.getName()).setAddress(address).build();
+        return CurrentActor.as(
+                actor,
+                () -> transactions.write("Login", User.class, (state, changes) -> {
+                    var stored = find(state, user.getName());
+                    if (!stored.getPassword().equals(user.getPassword())) {
+                        throw ControlFailure.precondition("the password was changed just now: sign in again");
+                    }
+                    var next = stored.toBuilder()
+                            .setLastLogin(Timestamps.of(clock.instant()))
+                            .build();
+                    changes.update(next);
+                    return next;
+                }));
+    }
+
+    static User shown(User user) {
+        return user.toBuilder()
+                .clearPassword()
+                .clearInvitation()
+                .clearInvitationEndsAt()
+                .build();
+    }
+}

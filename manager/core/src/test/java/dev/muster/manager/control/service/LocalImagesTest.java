@@ -1,0 +1,86 @@
+package dev.muster.manager.control.service;
+
+import static dev.muster.manager.control.ControlFixture.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.ApplyStackRequest;
+import dev.muster.api.ApplyStackRequest.ResolveImage;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.StackSpec;
+import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.control.stack.StackImages;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Images that have their name from tag, load or import, and ids. */
+class LocalImagesTest {
+    private static final String IMAGE = "app:1";
+
+    private final Map<String, String> local = new HashMap<>(Map.of(IMAGE, "sha256:1"));
+    private final ImagePins pins = new ImagePins(new ImageResolver() {
+        @Override
+        public Resolution resolve(String image, String registryAuth) {
+            return new Resolved(image + "@sha256:" + "a".repeat(64), List.of());
+        }
+
+        @Override
+        public Optional<String> localId(String image) {
+            return Optional.ofNullable(local.get(image));
+        }
+    });
+
+    private static ServiceSpec withId(String id) {
+        return ImagePins.withId(spec("web", IMAGE).build(), Optional.of(id));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ALWAYS", "NEVER"})
+    void aDeployTakesANewImageOfTheSameNameInsteadOfTheRegistrys(ResolveImage resolve) {
+        var fixture = new ControlFixture();
+        fixture.service(withId("sha256:0").toBuilder());
+        var request = ApplyStackRequest.newBuilder()
+                .setResolveImage(resolve)
+                .setStack(StackSpec.newBuilder().addServices(spec("web", IMAGE)));
+
+        var decided = new StackImages(pins).decide(fixture.state(), request.build());
+
+        assertThat(decided.services()).containsExactly(withId("sha256:1"));
+        assertThat(decided.warnings()).singleElement().asString().contains("no registry was asked");
+    }
+
+    @Test
+    void onlyAnUpdateThatNamesTheImageTakesItsNewId() {
+        var stored = withId("sha256:0");
+
+        assertThat(pins.decide(stored, Optional.of(stored), false, "").spec())
+                .as("scaling")
+                .isEqualTo(stored);
+        assertThat(pins.decide(stored, Optional.of(stored), true, "").spec())
+                .as("--image")
+                .isEqualTo(withId("sha256:1"));
+        assertThat(pins.decide(spec("web", IMAGE).build(), Optional.of(stored), false, "")
+                        .spec())
+                .as("docker stack deploy")
+                .isEqualTo(withId("sha256:1"));
+        local.clear();
+        assertThat(pins.decide(spec("web", IMAGE).build(), Optional.of(stored), false, "")
+                        .spec())
+                .as("at another manager")
+                .isEqualTo(stored);
+        assertThat(ImagePins.id(
+                        pins.decide(stored, Optional.of(stored), true, "").spec()))
+                .as("after a pull")
+                .isEmpty();
+    }
+
+    @Test
+    void noRegistryIsAskedForAnId() {
+        var spec = spec("web", "sha256:" + "b".repeat(64)).build();
+        assertThat(pins.decide(spec, Optional.empty(), true, "")).isEqualTo(ImagePins.Pinned.quietly(spec));
+    }
+}
