@@ -48,7 +48,7 @@ class ArchitectureTest {
                 "dev.muster.manager.control",
                 "dev.muster.manager.ca",
                 "dev.muster.manager.logs",
-                "dev.muster.manager.http",
+                "dev.muster.manager.gate",
                 "dev.muster.worker.agent",
                 "dev.muster.worker.runtime",
                 "dev.muster.worker.image",
@@ -144,7 +144,7 @@ class ArchitectureTest {
                 "dev.muster.manager.control..",
                 "dev.muster.manager.ca..",
                 "dev.muster.manager.logs..",
-                "dev.muster.manager.http..");
+                "dev.muster.manager.gate..");
     }
 
     @Test

@@ -16,10 +16,10 @@ import dev.muster.docker.cluster.NodeNetworks;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Handler;
 import dev.muster.http.Router;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.gate.Gate;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
@@ -45,7 +45,7 @@ final class MemoryCluster {
     private Control control = control(states);
 
     MemoryCluster() {
-        var router = new Router(HttpAccess.ofRoot());
+        var router = new Router(Gate.ofRoot());
         new ClusterRoutes(() -> control, NodeNetworks.NONE, () -> NOW).addTo(router);
         new EventRoutes(new EventFeed(Optional::empty, () -> NOW), () -> AFTER_ALL).addTo(router);
         api = new VersionNegotiation(router, "1");

@@ -2,7 +2,7 @@ package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.http.Exchange;
-import dev.muster.manager.access.Visible;
+import dev.muster.manager.gate.Visible;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -9,7 +9,7 @@ import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
-import dev.muster.manager.access.Visible;
+import dev.muster.manager.gate.Visible;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.RemovedImages;

@@ -3,7 +3,7 @@ package dev.muster.docker.volume;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.http.HttpCaller;
-import dev.muster.manager.access.Visible;
+import dev.muster.manager.gate.Visible;
 import dev.muster.worker.volume.Volume;
 import java.util.Map;
 

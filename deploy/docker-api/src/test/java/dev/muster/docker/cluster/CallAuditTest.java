@@ -16,10 +16,10 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.AskedExchange;
-import dev.muster.manager.access.CallAudit;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.CallAudit;
+import dev.muster.manager.gate.Gate;
 import dev.muster.rpc.Call;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class CallAuditTest {
     private final ControlFixture fixture = new ControlFixture();
     private UserRole role = UserRole.ADMIN;
-    private final Router router = new Router(new HttpAccess(
+    private final Router router = new Router(new Gate(
             _ -> new HttpCaller("ann", role, "192.0.2.1"),
             new CallAudit(() -> Optional.of(fixture.control.audit()), "elm", () -> fixture.now, Runnable::run)));
 

@@ -8,7 +8,7 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.AskedExchange;
+import dev.muster.manager.gate.AskedExchange;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -15,9 +15,9 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.AskedExchange;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.FeatureLevels;
 import java.io.IOException;
@@ -34,8 +34,7 @@ class ResponderTest {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final ControlFixture fixture = new ControlFixture();
-    private final Router router =
-            new Router(new HttpAccess(_ -> new HttpCaller("ann", UserRole.RESPONDER, "192.0.2.1")));
+    private final Router router = new Router(new Gate(_ -> new HttpCaller("ann", UserRole.RESPONDER, "192.0.2.1")));
 
     @BeforeEach
     void createService() {

@@ -15,7 +15,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.Visible;
+import dev.muster.manager.gate.Visible;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

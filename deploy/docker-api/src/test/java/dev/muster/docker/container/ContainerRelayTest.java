@@ -14,7 +14,7 @@ import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.AskedExchange;
+import dev.muster.manager.gate.AskedExchange;
 import dev.muster.rpc.LocalConversation;
 import java.io.IOException;
 import java.util.Map;

@@ -14,7 +14,7 @@ import dev.muster.docker.image.DockerRegistries;
 import dev.muster.docker.image.DockerTransfers;
 import dev.muster.docker.volume.DockerVolumes;
 import dev.muster.http.Router;
-import dev.muster.manager.access.HttpAccess;
+import dev.muster.manager.gate.Gate;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.ImageFailure;
@@ -56,7 +56,7 @@ class EveryRouteTest {
 
     @Test
     void theDaemonsOwnRoutesHaveAccessRules() {
-        var router = new Router(HttpAccess.ofRoot());
+        var router = new Router(Gate.ofRoot());
 
         assertThatCode(() -> {
                     new DockerMembership(

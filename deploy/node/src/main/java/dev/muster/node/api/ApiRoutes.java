@@ -24,10 +24,10 @@ import dev.muster.docker.volume.DockerVolumes;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
-import dev.muster.manager.access.CallAudit;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.gate.CallAudit;
+import dev.muster.manager.gate.Gate;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
@@ -111,8 +111,8 @@ final class ApiRoutes {
     }
 
     /** Checks and records the requests of one listener. No request waits for its audit entry. */
-    static HttpAccess access(HttpAccess.Callers callers, Host host, ClusterPart part) {
-        return new HttpAccess(
+    static Gate access(Gate.Callers callers, Host host, ClusterPart part) {
+        return new Gate(
                 callers,
                 new CallAudit(
                         () -> part.member()

@@ -3,8 +3,8 @@ package dev.muster.node.api;
 import dev.muster.api.Cluster;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.HttpServer;
-import dev.muster.manager.access.CertifiedCallers;
-import dev.muster.manager.access.HttpAccess;
+import dev.muster.manager.gate.CertifiedCallers;
+import dev.muster.manager.gate.Gate;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.trust.ApiSigner;
 import dev.muster.node.host.Host;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * of a removed client are ended. One thread maintains the listener.
  */
 final class CertifiedListener implements AutoCloseable {
-    private final HttpAccess access;
+    private final Gate access;
     private final HttpServer http;
     private final ListenerCertificate certificate;
 

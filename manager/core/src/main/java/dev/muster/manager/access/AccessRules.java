@@ -70,7 +70,7 @@ public final class AccessRules {
     }
 
     /** Empty if the route is not one of Muster's own calls. */
-    static Optional<Call<?, ?>> call(String route) {
+    public static Optional<Call<?, ?>> call(String route) {
         return Optional.ofNullable(CALLS.get(route));
     }
 

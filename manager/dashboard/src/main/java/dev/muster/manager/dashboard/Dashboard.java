@@ -5,14 +5,14 @@ import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
-import dev.muster.manager.access.CallAudit;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.user.Audit;
 import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
+import dev.muster.manager.gate.CallAudit;
+import dev.muster.manager.gate.Gate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,7 @@ public final class Dashboard implements Handler {
     private final Assets assets = new Assets();
     private final byte[] document;
     private final byte[] shell;
-    private final HttpAccess access;
+    private final Gate access;
     private final Router inside;
 
     /** @param provider an identity provider with which users can also sign in; empty if there is none */
@@ -57,7 +57,7 @@ public final class Dashboard implements Handler {
         this.document =
                 Pages.document(assets, provider.map(OpenId::name).orElse("")).getBytes(StandardCharsets.UTF_8);
         this.shell = Pages.shell(assets).getBytes(StandardCharsets.UTF_8);
-        this.access = new HttpAccess(
+        this.access = new Gate(
                 identities, new CallAudit(() -> audit(context), context.host(), context.clock(), Runnable::run));
         var cache = new PageCache(context);
         var pages = new Pages(cache, context);

@@ -13,11 +13,11 @@ import dev.muster.api.Service;
 import dev.muster.api.UpdateStatus;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
-import dev.muster.manager.access.AskedExchange;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -49,7 +49,7 @@ class ActionsTest {
             () -> Simulation.START,
             new Random(1),
             new SecureRandom());
-    private final Router router = new Actions(() -> control, () -> {}).addTo(new Router(HttpAccess.ofRoot()));
+    private final Router router = new Actions(() -> control, () -> {}).addTo(new Router(Gate.ofRoot()));
 
     @BeforeEach
     void cluster() {

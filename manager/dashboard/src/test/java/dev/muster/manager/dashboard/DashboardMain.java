@@ -1,9 +1,9 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.http.Router;
-import dev.muster.manager.access.AskedExchange;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.faults.Quiet;
 import dev.muster.manager.simulation.scale.Figure;
@@ -75,7 +75,7 @@ public final class DashboardMain {
                 "n0",
                 () -> Freshness.Contact.led("n0"),
                 now::get);
-        var router = new Router(HttpAccess.ofRoot())
+        var router = new Router(Gate.ofRoot())
                 .add("GET", "/view/{page...}", new Pages(new PageCache(context), context)::send);
         var threads = ManagementFactory.getThreadMXBean();
         for (String page : PAGES) {

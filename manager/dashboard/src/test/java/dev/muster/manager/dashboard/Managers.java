@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.Cluster;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.openid.OpenId;
@@ -11,6 +10,7 @@ import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.session.TrustedProxy;
 import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;

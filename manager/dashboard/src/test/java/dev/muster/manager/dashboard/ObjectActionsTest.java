@@ -13,11 +13,11 @@ import dev.muster.api.RootCa;
 import dev.muster.api.SecretReference;
 import dev.muster.api.VolumeAnswer;
 import dev.muster.http.Router;
-import dev.muster.manager.access.AskedExchange;
-import dev.muster.manager.access.HttpAccess;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -75,7 +75,7 @@ class ObjectActionsTest {
             () -> Simulation.START);
     private final PageCache cache = new PageCache(context);
     private final Router router = new Actions(() -> control, cache::forget)
-            .addTo(new Router(HttpAccess.ofRoot()))
+            .addTo(new Router(Gate.ofRoot()))
             .add("GET", "/view/{page...}", new Pages(cache, context)::send);
 
     /** A node that does whatever it is told. */

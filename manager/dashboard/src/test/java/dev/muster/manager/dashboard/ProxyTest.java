@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.dashboard.session.GroupRoles;
 import dev.muster.manager.dashboard.session.TrustedProxy;
+import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.placement.AddressRange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.User;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.AskedExchange;
 import dev.muster.manager.dashboard.session.Sessions;
+import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.simulation.Simulation;
 import java.time.Duration;
 import java.time.Instant;

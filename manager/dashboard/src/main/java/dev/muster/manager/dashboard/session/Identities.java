@@ -3,14 +3,14 @@ package dev.muster.manager.dashboard.session;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.access.HttpAccess;
+import dev.muster.manager.gate.Gate;
 import java.util.Optional;
 
 /**
  * Identifies the user of a request: one who has signed in here, or one whom a proxy has authenticated. If there is a
  * proxy, the only other way in is a link from {@code muster dashboard}. Any thread.
  */
-public final class Identities implements HttpAccess.Callers {
+public final class Identities implements Gate.Callers {
     private final Sessions sessions;
     private final Optional<TrustedProxy> proxy;
 

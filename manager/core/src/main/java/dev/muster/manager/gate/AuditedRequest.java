@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -8,6 +8,7 @@ import dev.muster.api.AuditText;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.http.Exchange;
+import dev.muster.manager.access.AccessRules;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

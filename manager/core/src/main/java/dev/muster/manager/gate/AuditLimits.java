@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import dev.muster.api.AuditEntry;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApiClient;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Identifies callers by the client certificates that the cluster has issued, according to the current state. Any
  * thread.
  */
-public final class CertifiedCallers implements HttpAccess.Callers {
+public final class CertifiedCallers implements Gate.Callers {
     private final Supplier<ClusterState> state;
     private final InstantSource clock;
 

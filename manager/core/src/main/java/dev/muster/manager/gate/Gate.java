@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import dev.muster.http.Access;
 import dev.muster.http.Exchange;
@@ -6,6 +6,7 @@ import dev.muster.http.Handler;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
+import dev.muster.manager.access.AccessRules;
 import dev.muster.manager.access.AccessRules.Rule;
 import dev.muster.manager.write.CurrentActor;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Lets a request through to its route if the caller's role may use it ({@link AccessRules}). Each listener has its own
  * instance, because listeners identify callers differently. Any thread.
  */
-public final class HttpAccess implements Access {
+public final class Gate implements Access {
     /** Identifies callers. */
     @FunctionalInterface
     public interface Callers {
@@ -43,19 +44,19 @@ public final class HttpAccess implements Access {
     private final Set<Standing> underWay = ConcurrentHashMap.newKeySet();
 
     /** Records only the changes of the cluster's state. */
-    public HttpAccess(Callers callers) {
+    public Gate(Callers callers) {
         this.callers = callers;
         this.audit = Optional.empty();
     }
 
-    public HttpAccess(Callers callers, CallAudit audit) {
+    public Gate(Callers callers, CallAudit audit) {
         this.callers = callers;
         this.audit = Optional.of(audit);
     }
 
     /** For a socket that only root can open. */
-    public static HttpAccess ofRoot() {
-        return new HttpAccess(_ -> HttpCaller.ROOT);
+    public static Gate ofRoot() {
+        return new Gate(_ -> HttpCaller.ROOT);
     }
 
     @Override

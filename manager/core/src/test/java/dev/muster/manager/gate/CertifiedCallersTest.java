@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +64,7 @@ class CertifiedCallersTest {
     private final AtomicReference<Cluster> cluster = new AtomicReference<>(withRoot(root));
     private final ApiSigner signer = new ApiSigner(RANDOM, clock::get);
     private final CertifiedCallers callers = new CertifiedCallers(this::state, clock::get);
-    private final HttpAccess access = new HttpAccess(callers);
+    private final Gate access = new Gate(callers);
     private final Router router = new Router(access);
     private HttpServer server;
     private URI address;

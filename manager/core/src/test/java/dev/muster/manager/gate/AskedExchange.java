@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import dev.muster.http.Duplex;
 import dev.muster.http.Exchange;

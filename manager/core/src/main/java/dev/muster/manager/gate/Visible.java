@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

@@ -1,4 +1,4 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
@@ -9,8 +9,8 @@ import dev.muster.http.Handler;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.UserRole;
-import dev.muster.manager.access.AuditedRoute.Recorded;
 import dev.muster.manager.control.user.Audit;
+import dev.muster.manager.gate.AuditedRoute.Recorded;
 import dev.muster.manager.write.AuditLog;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.RpcFailure;

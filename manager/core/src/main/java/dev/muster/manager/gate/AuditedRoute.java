@@ -1,8 +1,9 @@
-package dev.muster.manager.access;
+package dev.muster.manager.gate;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NodeCalls;
+import dev.muster.manager.access.AccessRules;
 import dev.muster.rpc.Call;
 import java.util.Arrays;
 import java.util.HashMap;
