@@ -6,7 +6,6 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
-import dev.muster.pki.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,9 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.ExtendedSSLSession;
@@ -141,8 +140,11 @@ class HttpDialerTest {
         run("keytool", List.of(create.split(" ", -1)));
         var store = KeyStore.getInstance(directory.resolve("store").toFile(), PASSWORD.toCharArray());
         String damaged = "# Größe\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
-        var own = Pem.certificates(List.of((X509Certificate) store.getCertificate("a")));
-        Files.writeString(directory.resolve("bundle.pem"), damaged + new String(own, StandardCharsets.UTF_8));
+        var own = "-----BEGIN CERTIFICATE-----\n"
+                + Base64.getMimeEncoder()
+                        .encodeToString(store.getCertificate("a").getEncoded())
+                + "\n-----END CERTIFICATE-----\n";
+        Files.writeString(directory.resolve("bundle.pem"), damaged + own);
         var keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(store, PASSWORD.toCharArray());
         var tls = SSLContext.getInstance("TLS");
