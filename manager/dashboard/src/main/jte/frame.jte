@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.view.Frame
-@import dev.muster.http.UserRole
+@import dev.muster.rpc.UserRole
 @import gg.jte.Content
 @param Frame frame
 @param Content content

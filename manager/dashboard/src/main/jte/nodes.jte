@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.NodesView
-@import dev.muster.http.UserRole
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param NodesView view
 @template.frame(frame = frame, content = @`

@@ -1,7 +1,7 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.Mark
 @import dev.muster.manager.dashboard.view.ServiceView
-@import dev.muster.http.UserRole
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param ServiceView view
 @template.frame(frame = frame, crumb = @`@if(!view.stack().isEmpty())<a href="/stacks/${view.stack()}">${view.stack()}</a> / @endif${view.health().name()}`, acts = @`@template.serviceActs(view = view, may = frame.may(UserRole.RESPONDER), mayChange = frame.may(UserRole.OPERATOR))`, content = @`

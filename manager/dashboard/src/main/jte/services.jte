@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.ServicesView
-@import dev.muster.http.UserRole
+@import dev.muster.rpc.UserRole
 @import java.util.Map
 @param Frame frame
 @param ServicesView view

@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.StackView
-@import dev.muster.http.UserRole
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param StackView view
 !{var may = frame.may(UserRole.OPERATOR);}

@@ -1,4 +1,4 @@
-@import dev.muster.http.UserRole
+@import dev.muster.rpc.UserRole
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.VolumeView
 @param Frame frame

@@ -1,5 +1,7 @@
 package dev.muster.http;
 
+import dev.muster.rpc.UserRole;
+
 /**
  * The user who makes a request, as identified by a listener's {@link Access}.
  *

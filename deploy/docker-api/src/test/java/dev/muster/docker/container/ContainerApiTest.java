@@ -13,7 +13,7 @@ import dev.muster.api.TmpfsOptions;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
-import dev.muster.http.UserRole;
+import dev.muster.rpc.UserRole;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskControllers;

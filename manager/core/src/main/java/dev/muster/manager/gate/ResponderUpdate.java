@@ -6,11 +6,11 @@ import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
-import dev.muster.http.UserRole;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.difference.Differences;
 import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
 import java.util.List;
 

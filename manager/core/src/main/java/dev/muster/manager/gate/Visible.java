@@ -11,7 +11,7 @@ import dev.muster.api.GetClusterResponse;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.http.HttpCaller;
-import dev.muster.http.UserRole;
+import dev.muster.rpc.UserRole;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
-import dev.muster.http.UserRole;
 import dev.muster.manager.access.AccessRules;
 import dev.muster.manager.access.AccessRules.Rule;
+import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Set;

@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.Kind;
 import dev.muster.http.HttpFailure;
-import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.page.JteauditGenerated;
 import dev.muster.manager.dashboard.page.JtenetworkGenerated;
 import dev.muster.manager.dashboard.page.JtenetworksGenerated;
@@ -24,6 +23,7 @@ import dev.muster.manager.dashboard.view.UserView;
 import dev.muster.manager.dashboard.view.UsersView;
 import dev.muster.manager.dashboard.view.VolumeView;
 import dev.muster.manager.dashboard.view.VolumesView;
+import dev.muster.rpc.UserRole;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.http.Exchange;
-import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.view.LogSearch;
+import dev.muster.rpc.UserRole;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.http.HttpFailure;
-import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.page.JtedeployGenerated;
 import dev.muster.manager.dashboard.page.JteoverviewGenerated;
 import dev.muster.manager.dashboard.page.JteserviceGenerated;
@@ -19,6 +18,7 @@ import dev.muster.manager.dashboard.view.ServicesView;
 import dev.muster.manager.dashboard.view.StackView;
 import dev.muster.manager.dashboard.view.StacksView;
 import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.rpc.UserRole;
 import java.util.function.Function;
 
 /** The overview, and the pages of services and stacks. Any thread. */

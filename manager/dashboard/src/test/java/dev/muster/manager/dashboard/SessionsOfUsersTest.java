@@ -3,10 +3,10 @@ package dev.muster.manager.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.User;
-import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.simulation.Simulation;
+import dev.muster.rpc.UserRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.AuditText;
 import dev.muster.api.UpdateUserRequest;
-import dev.muster.http.UserRole;
+import dev.muster.rpc.UserRole;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package dev.muster.manager.dashboard.openid;
 
 import dev.muster.dial.HttpProxy;
 import dev.muster.http.HttpFailure;
-import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.session.GroupRoles;
+import dev.muster.rpc.UserRole;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package dev.muster.manager.dashboard.session;
 
-import dev.muster.http.UserRole;
+import dev.muster.rpc.UserRole;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.session;
 
 import dev.muster.api.User;
-import dev.muster.http.UserRole;
 import dev.muster.manager.login.SessionEnds;
+import dev.muster.rpc.UserRole;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

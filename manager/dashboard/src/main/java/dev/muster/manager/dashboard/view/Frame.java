@@ -1,8 +1,8 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.http.UserRole;
 import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.rpc.UserRole;
 import java.time.Instant;
 
 /**

@@ -3,11 +3,11 @@ package dev.muster.manager.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
-import dev.muster.http.UserRole;
 import dev.muster.manager.dashboard.view.Freshness.Contact;
 import dev.muster.manager.dashboard.view.Freshness.Door;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.usage.UsageView;
+import dev.muster.rpc.UserRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

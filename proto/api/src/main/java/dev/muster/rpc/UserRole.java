@@ -1,4 +1,4 @@
-package dev.muster.http;
+package dev.muster.rpc;
 
 import java.util.Arrays;
 import java.util.Locale;
