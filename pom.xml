@@ -40,6 +40,7 @@
         <assertj.version>3.27.7</assertj.version>
         <bouncycastle.version>1.87</bouncycastle.version>
         <docker-java.version>3.7.1</docker-java.version>
+        <commons-compress.version>1.28.0</commons-compress.version>
         <grpc.version>1.85.1</grpc.version>
         <jackson.version>2.21.8</jackson.version>
         <jspecify.version>1.0.1</jspecify.version>
@@ -169,7 +170,7 @@
                 <artifactId>bcprov-jdk18on</artifactId>
                 <version>${bouncycastle.version}</version>
             </dependency>
-            <!-- Docker's JSON and OCI specs (databind), YAML with positions (dataformat-yaml, SnakeYAML below it). -->
+            <!-- Docker's JSON and OCI specs (databind); the version of SnakeYAML (dataformat-yaml: see stack-spec). -->
             <dependency>
                 <groupId>com.fasterxml.jackson</groupId>
                 <artifactId>jackson-bom</artifactId>
@@ -274,6 +275,12 @@
                 <groupId>com.google.re2j</groupId>
                 <artifactId>re2j</artifactId>
                 <version>${re2j.version}</version>
+            </dependency>
+            <!-- Tar archives come from users and registries: a well-tested library parses them. -->
+            <dependency>
+                <groupId>org.apache.commons</groupId>
+                <artifactId>commons-compress</artifactId>
+                <version>${commons-compress.version}</version>
             </dependency>
             <!-- The dashboard's pages: templates that the build type-checks, with context-aware escaping. -->
             <dependency>

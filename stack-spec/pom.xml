@@ -20,7 +20,8 @@
             <groupId>dev.muster</groupId>
             <artifactId>muster-api</artifactId>
         </dependency>
-        <!-- YAML with positions; brings in SnakeYAML, whose node tree this module reads. -->
+        <!-- Only brings SnakeYAML, in the version that Jackson tests. This module reads SnakeYAML's node tree,
+             because Jackson's own tree loses positions, anchors and merges. -->
         <dependency>
             <groupId>com.fasterxml.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-yaml</artifactId>

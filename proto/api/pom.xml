@@ -26,6 +26,11 @@
             <artifactId>re2j</artifactId>
             <optional>true</optional>
         </dependency>
+        <!-- Archives of files and of images. -->
+        <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+        </dependency>
     </dependencies>
 
     <build>
