@@ -38,6 +38,7 @@
         <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
+        <awaitility.version>4.4.0</awaitility.version>
         <bouncycastle.version>1.87</bouncycastle.version>
         <docker-java.version>3.7.1</docker-java.version>
         <commons-compress.version>1.28.0</commons-compress.version>
@@ -254,6 +255,12 @@
                 <artifactId>assertj-core</artifactId>
                 <version>${assertj.version}</version>
             </dependency>
+            <!-- Tests wait for a condition with a time limit, without loops of their own. -->
+            <dependency>
+                <groupId>org.awaitility</groupId>
+                <artifactId>awaitility</artifactId>
+                <version>${awaitility.version}</version>
+            </dependency>
             <!-- Architecture tests: which package may import which. -->
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>
@@ -318,6 +325,11 @@
         <dependency>
             <groupId>org.assertj</groupId>
             <artifactId>assertj-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.awaitility</groupId>
+            <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -1,8 +1,8 @@
 package dev.muster.cluster;
 
+import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /** Waits for a condition, with a timeout. */
 public final class Eventually {
@@ -24,21 +24,12 @@ public final class Eventually {
      * that the assertions take themselves comes on top.
      */
     public static void within(Duration bound, Assertions assertions) {
-        long attempts = Math.max(1, bound.dividedBy(STEP));
-        @Nullable AssertionError last = null;
-        for (long attempt = 0; attempt < attempts; attempt++) {
-            try {
-                assertions.check();
-                return;
-            } catch (AssertionError e) {
-                last = e;
-            } catch (Exception e) {
-                last = new AssertionError(e.getMessage(), e);
-            }
-            LockSupport.parkNanos(STEP.toNanos());
-        }
-        throw new AssertionError(
-                TIME_LIMIT + "still so after " + bound.toSeconds() + " s: " + (last == null ? "" : last.getMessage()),
-                last);
+var attempts = new AtomicLong(bound.dividedBy(STEP));
+try {
+Awaitility.await().forever().pollDelay(Duration.ZERO).pollInterval(STEP).pollInSameThread().dontCatchUncaughtExceptions()
+.ignoreExceptionsMatching((Throwable _) -> attempts.decrementAndGet() > 0).until(() -> { assertions.check(); return true; });
+} catch (AssertionError | Exception last) {
+throw new AssertionError(TIME_LIMIT + "still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);
+}
     }
 }

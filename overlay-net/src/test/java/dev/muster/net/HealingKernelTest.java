@@ -8,13 +8,11 @@ import dev.muster.net.link.Lab;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.Sysctl;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -226,10 +224,7 @@ final class HealingKernelTest {
     @Test
     void aFlushedFirewallIsNoticedWithinSeconds() {
         flush(host);
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (Lab.tables(host).isEmpty() && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(10_000_000);
-        }
+        Traffic.until("the tables are back", () -> !Lab.tables(host).isEmpty());
         assertThat(ThreeHosts.answers(cluster.client, "10.88.0.1", 80)).hasSize(2);
     }
 }

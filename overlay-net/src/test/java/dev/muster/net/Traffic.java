@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Small servers and clients inside namespaces. A server answers with its name and the address it was called from. */
@@ -225,10 +225,6 @@ final class Traffic implements AutoCloseable {
 
     /** Waits up to a minute for the condition. */
     static void until(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(end - System.nanoTime()).as("time limit: %s", what).isPositive();
-            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-        }
+Awaitility.await(what).atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(50)).pollInSameThread().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO).until(condition::getAsBoolean);
     }
 }

@@ -2,6 +2,8 @@ package dev.muster.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import dev.muster.api.ImageReference;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.worker.image.RegistrySettings;
@@ -22,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -31,7 +32,7 @@ import java.util.function.BooleanSupplier;
  */
 final class RealHost implements AutoCloseable {
     static final String UNDERLAY = "192.168.77.1";
-    private static final long DEADLINE_NANOS = 90_000_000_000L;
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
 
     private final Path home;
     private final String name;
@@ -125,11 +126,7 @@ final class RealHost implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + DEADLINE_NANOS;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("time limit: %s", what).isLessThan(end);
-            LockSupport.parkNanos(5_000_000);
-        }
+Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(5)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
     }
 
     static boolean emptyOrAbsent(Path path) {

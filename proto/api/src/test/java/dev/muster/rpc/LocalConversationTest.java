@@ -3,6 +3,7 @@ package dev.muster.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.awaitility.Awaitility;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,9 +37,7 @@ class LocalConversationTest {
                 assertThat(e).hasMessageContaining("gone");
             }
         });
-        while (speaker.getState() != Thread.State.WAITING) {
-            Thread.onSpinWait();
-        }
+        Awaitility.await().dontCatchUncaughtExceptions().until(() -> speaker.getState() == Thread.State.WAITING);
         assertThat(both.asking().next()).contains(0);
         both.asking().close();
         speaker.join();

@@ -3,6 +3,7 @@ package dev.muster.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
 import dev.muster.api.IssueCertificateRequest;
@@ -42,7 +43,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -295,11 +295,7 @@ class TlsTest {
 
             renewer.wantSigner(key);
             renewer.wantRoots(root.roots());
-            var deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (!tls.identity().roots().equals(root.roots()) && System.nanoTime() < deadline) {
-                LockSupport.parkNanos(1_000_000);
-            }
-            assertThat(tls.identity().roots()).isEqualTo(root.roots());
+            Awaitility.await().dontCatchUncaughtExceptions().atMost(TIMEOUT).until(() -> tls.identity().roots().equals(root.roots()));
             assertThat(tls.identity().certificate())
                     .as("it is valid under the new root too, so it stays")
                     .isEqualTo(next.certificate());
@@ -334,3 +330,4 @@ class TlsTest {
         }
     }
 }
+

@@ -1,5 +1,7 @@
 package dev.muster.worker.image;
 
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import dev.muster.api.ImageReference;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,7 +15,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** Debian's docker-registry on 127.0.0.1 with a password, and with TLS unless it is a plain one, filled by skopeo. */
 public final class TestRegistry implements AutoCloseable {
@@ -112,17 +113,8 @@ public final class TestRegistry implements AutoCloseable {
                 .start();
     }
 
-    private void awaitListening() throws IOException {
-        for (int attempt = 0; attempt < 200; attempt++) {
-            try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                if (probe.isConnected()) {
-                    return;
-                }
-            } catch (IOException e) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-            }
-        }
-        throw new IOException("the registry does not listen: " + Files.readString(directory.resolve("log")));
+    private void awaitListening() {
+Awaitility.await("the registry listens; see " + directory.resolve("log")).atMost(Duration.ofSeconds(20)).dontCatchUncaughtExceptions().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
     }
 
     public String host() {

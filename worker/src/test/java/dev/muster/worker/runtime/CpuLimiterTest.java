@@ -2,6 +2,7 @@ package dev.muster.worker.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -27,9 +28,7 @@ class CpuLimiterTest {
         var first = turnstile.enter();
         try (var _ = turnstile.enter()) {
             var third = another();
-            while (third.getState() != Thread.State.TIMED_WAITING) {
-                Thread.onSpinWait();
-            }
+            Awaitility.await().dontCatchUncaughtExceptions().until(() -> third.getState() == Thread.State.TIMED_WAITING);
 
             first.leave();
             third.join();

@@ -1,7 +1,8 @@
 package dev.muster.worker.task;
 
-import static org.assertj.core.api.Assertions.fail;
 
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigReference;
@@ -32,13 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** A node with a fake runtime, images, logs and network, and real secrets, volumes and journal: needs root. */
 public final class TaskLab implements AutoCloseable {
     public static final String IMAGE = "busybox:1";
-    private static final long DEADLINE_NANOS = 20_000_000_000L;
+    private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     public final FakeRuntime runtime;
     public final FakeImages images = new FakeImages();
@@ -224,12 +224,6 @@ public final class TaskLab implements AutoCloseable {
 
     /** Waits for a condition, with a deadline. */
     public static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + DEADLINE_NANOS;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                fail("time limit: " + what);
-            }
-            LockSupport.parkNanos(2_000_000);
-        }
+Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(2)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
     }
 }

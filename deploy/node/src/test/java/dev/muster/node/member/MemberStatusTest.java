@@ -3,6 +3,7 @@ package dev.muster.node.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.awaitility.Awaitility;
 import dev.muster.api.LocalNodeState;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,9 +20,7 @@ class MemberStatusTest {
         var member = new AtomicReference<Optional<String>>(Optional.empty());
         var call = new FutureTask<>(() -> status.require(member::get));
         var caller = Thread.ofPlatform().daemon().start(call);
-        while (caller.isAlive() && caller.getState() != Thread.State.TIMED_WAITING) {
-            Thread.onSpinWait();
-        }
+        Awaitility.await().dontCatchUncaughtExceptions().until(() -> !caller.isAlive() || caller.getState() == Thread.State.TIMED_WAITING);
 
         member.set(Optional.of("manager"));
         status.resumed();

@@ -2,6 +2,7 @@ package dev.muster.node.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.pki.CertificateAuthority;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,11 +124,7 @@ class RoleSwitcherTest {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + SOON.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("time limit: %s", what).isLessThan(deadline);
-            LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
-        }
+Awaitility.await(what).atMost(SOON).pollInterval(Duration.ofMillis(2)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.muster.manager.assembly;
 
+import static dev.muster.manager.assembly.TestNodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,8 +56,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
@@ -152,16 +151,6 @@ class ManagerNodeTest {
     private NodeIdentity join(String token) {
         return new Enrollment(SECURE, Clock.systemUTC(), System::nanoTime)
                 .enroll(List.of(config.advertise()), token, Availability.AVAILABILITY_ACTIVE, Duration.ofSeconds(10));
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("time limit: " + what);
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.muster.manager.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
 import dev.muster.api.ClusterSpec;
@@ -39,7 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -237,13 +237,7 @@ final class TestNodes implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        var deadline = System.nanoTime() + LONG.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("time limit: " + what);
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+Awaitility.await(what).atMost(LONG).pollInterval(Duration.ofMillis(20)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
     }
 
     static boolean leads(Running one) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.dispatcher;
 
+import org.awaitility.Awaitility;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,12 +73,6 @@ final class Inbox<Q, T> implements ClientResponseObserver<Q, T> {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("time limit: " + what);
-            }
-            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-        }
+Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.manager.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.LogContext;
 import dev.muster.api.LogMessage;
@@ -35,7 +36,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -240,12 +240,6 @@ final class LogBrokerFixture {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("time limit: " + what);
-            }
-            LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
-        }
+Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(2)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
     }
 }

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -55,9 +56,7 @@ class FailureWatchTest {
                             .put(failed("late", now, "task: non-zero exit (1)"))
                             .build(),
                     Touched.EVERYTHING);
-            while (watch.lastHour().get("web").count() < 2) {
-                Thread.onSpinWait();
-            }
+            Awaitility.await().dontCatchUncaughtExceptions().until(() -> watch.lastHour().get("web").count() >= 2);
             assertThat(watch.lastHour().get("web")).isEqualTo(new Failures(2, now, "exit code 1"));
 
             now = now.plus(Duration.ofMinutes(59));

@@ -3,6 +3,7 @@ package dev.muster.manager.control.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.awaitility.Awaitility;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.ExecEnd;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -167,15 +167,8 @@ class ExecsTest {
 
     /** The audit entries of commands, once there are this many; the entries for their ends come a little later. */
     private List<AuditEntry> audit(int entries) {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        List<AuditEntry> found = List.of();
-        while (found.size() < entries && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(1_000_000);
-            found = cluster.control.audit().list(ListAuditRequest.getDefaultInstance()).getEntriesList().stream()
-                    .filter(entry -> entry.getAction().startsWith("Exec"))
-                    .toList();
-        }
-        return found;
+return Awaitility.await().dontCatchUncaughtExceptions().until(() -> cluster.control.audit().list(ListAuditRequest.getDefaultInstance()).getEntriesList().stream()
+ .filter(entry -> entry.getAction().startsWith("Exec")).toList(), found -> found.size() >= entries);
     }
 
     @Test
