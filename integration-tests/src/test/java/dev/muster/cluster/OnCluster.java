@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import org.junit.jupiter.api.Tag;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(ClusterSteps.class)
+@Tag("cluster")
 public @interface OnCluster {
     /** Hosts 1 to this number. */
     int managers();

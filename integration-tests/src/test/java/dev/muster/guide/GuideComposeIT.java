@@ -3,6 +3,7 @@ package dev.muster.guide;
 import static dev.muster.guide.Guide.CONVERGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.Run;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 4)
+@Tag("cluster")
 class GuideComposeIT {
     private static final Path FILES = TestCluster.repository().resolve("stack-spec/src/test/resources/stacks");
 

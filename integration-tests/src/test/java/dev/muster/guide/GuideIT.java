@@ -4,6 +4,7 @@ import static dev.muster.guide.Guide.CONVERGED;
 import static dev.muster.guide.Guide.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.Run;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 1)
+@Tag("cluster")
 class GuideIT {
     private final Guide guide;
 

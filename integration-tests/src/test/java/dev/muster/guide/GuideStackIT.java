@@ -3,6 +3,7 @@ package dev.muster.guide;
 import static dev.muster.guide.Guide.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.cluster.Background;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.Run;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 2)
+@Tag("cluster")
 class GuideStackIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private final Guide guide;

@@ -3,6 +3,7 @@ package dev.muster.guide;
 import static dev.muster.guide.Guide.CONVERGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.cluster.Eventually;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TaskView;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(Guide.Shared.class)
 @Order(Order.DEFAULT + 3)
+@Tag("cluster")
 class GuideStackLifeIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 

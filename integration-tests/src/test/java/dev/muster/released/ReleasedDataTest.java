@@ -2,6 +2,7 @@ package dev.muster.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.manager.ManagerConfig;
@@ -60,6 +61,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 @ParameterizedClass
 @ValueSource(strings = {ReleasedDataTest.FIRST, "eeb9e9d5"})
+@Tag("slow")
 class ReleasedDataTest {
     static final String FIRST = "834ba21";
 

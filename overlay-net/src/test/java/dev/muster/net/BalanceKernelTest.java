@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which tasks get new connections, on the real kernel. */
+@Tag("kernel")
 final class BalanceKernelTest {
     private static final String WEB1 = "web1 " + ThreeHosts.CLIENT;
     private static final String WEB2 = "web2 " + ThreeHosts.CLIENT;

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.dns.DnsClient.Answer;
 import dev.muster.net.dns.OutsideDns;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The DNS answers that containers get at 127.0.0.11. */
+@Tag("kernel")
 final class DnsKernelTest {
     private static final String RESOLVER = "127.0.0.11";
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.Capture;
 import dev.muster.net.link.Lab;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The network "front" with IPv6: 10.0.1.11 is fd00:1::b, and the virtual address is fd00:1::64. */
+@Tag("kernel")
 final class DualStackKernelTest {
     private static final String VIP = "fd00:1::64";
     /** As Java writes the addresses. */

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.Capture;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** An encrypted network on two hosts, with the real WireGuard, and a capture of the wire between them. */
+@Tag("kernel")
 final class EncryptionKernelTest {
     private static final String SECRET = "words-for-nobody-else";
     private static final String ANSWER = SECRET + " 10.0.2.20";

@@ -3,6 +3,7 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overlay beside firewall rules like those of Docker, ufw and firewalld. */
+@Tag("kernel")
 final class FirewallKernelTest {
     private static final String BY_POLICY = "iptables -P FORWARD DROP; iptables -P INPUT DROP";
     private static final String BY_LAST_RULE = "iptables -A FORWARD -j REJECT; iptables -A INPUT -j DROP";

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Containers call the host-mode ports of their own host. */
+@Tag("kernel")
 final class HairpinKernelTest {
     private static final String GATEWAY = "172.18.0.1";
     private static final String PROXY = "172.18.0.2";

@@ -3,6 +3,7 @@ package dev.muster.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NamespacePins;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Whatever administrators delete, restart or flush by accident is restored, and open connections survive. */
+@Tag("kernel")
 final class HealingKernelTest {
     /**
      * The last accident: nothing translates addresses until the rules are back, so a late acknowledgement from outside can meet the

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import org.junit.jupiter.api.AfterEach;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Hosts that do not route, that have jumbo frames, or that ignore pings. */
+@Tag("kernel")
 final class HostSettingsKernelTest {
     private ThreeHosts cluster;
 

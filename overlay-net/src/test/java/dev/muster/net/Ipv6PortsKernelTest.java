@@ -3,6 +3,7 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.IPV6_PORTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.link.Lab;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Hosts a and c get IPv6 addresses while tasks run on a and b. */
+@Tag("kernel")
 final class Ipv6PortsKernelTest {
     private static final String CLIENT = " 2001:db8:0:0:0:0:0:9";
     private static final String A = "2001:db8::1";

@@ -3,6 +3,7 @@ package dev.muster.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.awaitility.Awaitility;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.Lab;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that come and go, daemons that restart. */
+@Tag("kernel")
 final class LifeKernelTest {
     private ThreeHosts cluster;
     private NetworkNamespace web1;

@@ -2,10 +2,12 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.Lab;
 import org.junit.jupiter.api.Test;
 
 /** Many containers and large tables. {@link TableCostMain} measures how long the same steps take. */
+@Tag("kernel")
 final class ManyTasksKernelTest {
 
     @Test

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Containers on several hosts, on the real kernel. */
+@Tag("kernel")
 final class OverlayKernelTest {
     private ThreeHosts cluster;
     private NetworkNamespace web1;

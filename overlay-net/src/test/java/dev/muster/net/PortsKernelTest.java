@@ -3,6 +3,7 @@ package dev.muster.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Incoming traffic through published ports, and outgoing traffic. */
+@Tag("kernel")
 final class PortsKernelTest {
     private ThreeHosts cluster;
     private NetworkNamespace web1;

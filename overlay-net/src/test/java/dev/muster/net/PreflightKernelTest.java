@@ -3,6 +3,7 @@ package dev.muster.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Tag("kernel")
 final class PreflightKernelTest {
     private Lab lab;
     private NetworkNamespace host;

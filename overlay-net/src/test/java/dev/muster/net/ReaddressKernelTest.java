@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.NetworkNamespace;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's address in a network, or the network's identifier, changes while containers are on it. */
+@Tag("kernel")
 final class ReaddressKernelTest {
     private ThreeHosts cluster;
     private NetworkNamespace web1;

@@ -3,6 +3,7 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The overlay beside ufw and firewalld themselves. They run on host "a", with a copy of their default settings. */
+@Tag("kernel")
 final class RealFirewallsKernelTest {
     private static final String HOST = "10.88.0.1";
 

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Busy connections skip the bridge, and nobody can tell the difference. */
+@Tag("kernel")
 final class ShortcutKernelTest {
     private static final String VIP = "10.0.1.100";
     private static final int EXCHANGES = 200;

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.link.Lab;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Clients that never change their socket, by the virtual address and through host a, over both versions of IP. */
+@Tag("kernel")
 final class UdpFlowsKernelTest {
     private static final String A = "10.88.0.1";
     private static final String A6 = "2001:db8::1";

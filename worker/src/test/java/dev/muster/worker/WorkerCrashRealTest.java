@@ -5,6 +5,7 @@ import static dev.muster.api.TaskState.TASK_SHUTDOWN;
 import static dev.muster.worker.RealHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A worker process that is killed at any moment, over and over; the next process finishes its work. Needs root. */
+@Tag("kernel")
 class WorkerCrashRealTest {
     private static final int TASKS = 6;
     private static final int CRASHES = 3;

@@ -9,6 +9,7 @@ import static dev.muster.worker.RealHost.await;
 import static dev.muster.worker.RealHost.emptyOrAbsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A whole worker on real containerd, runc, registry and overlay networks, against a fake manager: needs root. */
+@Tag("kernel")
 class WorkerNodeRealTest {
     private final FakeManager.Cluster cluster = new FakeManager.Cluster();
     private MultiThreadIoEventLoopGroup loops;

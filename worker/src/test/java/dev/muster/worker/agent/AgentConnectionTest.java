@@ -11,6 +11,7 @@ import static dev.muster.worker.task.TaskLab.await;
 import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Durations;
 import dev.muster.api.Peer;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which managers the agent talks to and trusts, on real TLS connections. */
+@Tag("slow")
 class AgentConnectionTest {
     @TempDir
     Path directory;

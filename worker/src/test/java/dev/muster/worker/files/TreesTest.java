@@ -3,6 +3,7 @@ package dev.muster.worker.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarWriter;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A container's root and a directory of the host are neighbours; links in the container point to the host's directory.
  */
+@Tag("kernel")
 class TreesTest {
     @TempDir
     Path temporary;

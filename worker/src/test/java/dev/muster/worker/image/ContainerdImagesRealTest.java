@@ -3,6 +3,7 @@ package dev.muster.worker.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import dev.muster.api.ImageReference;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pulls from Debian's registry, with TLS and a password, into a private containerd. */
+@Tag("kernel")
 class ContainerdImagesRealTest {
 
     @TempDir

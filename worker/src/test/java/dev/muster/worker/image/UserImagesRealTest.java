@@ -3,6 +3,7 @@ package dev.muster.worker.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What users do with images, in a private containerd and with Debian's registry. */
+@Tag("kernel")
 class UserImagesRealTest {
 
     @TempDir

@@ -3,6 +3,7 @@ package dev.muster.worker.log;
 import static dev.muster.worker.log.LogSpoolTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.Driver;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From the spool, which these tests write as its script would, to log servers. */
+@Tag("slow")
 class DeliveryTest {
 
     @TempDir

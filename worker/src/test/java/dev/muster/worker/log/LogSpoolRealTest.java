@@ -2,6 +2,7 @@ package dev.muster.worker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.LogStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real containers writing through the real script. */
+@Tag("kernel")
 class LogSpoolRealTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -3,6 +3,7 @@ package dev.muster.worker.log;
 import static dev.muster.worker.log.LogSpoolTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.Driver;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Log servers that are gone for a minute, so that retries reach their longest pause. All drivers share that minute. */
+@Tag("slow")
 class LongOutageTest {
     private static final Duration OUTAGE = Duration.ofMinutes(1);
     private static final Duration BETWEEN_LINES = Duration.ofMillis(500);

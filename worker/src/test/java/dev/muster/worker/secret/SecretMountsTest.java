@@ -2,6 +2,7 @@ package dev.muster.worker.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.ByteString;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Mounts;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real mounts: needs root. */
+@Tag("kernel")
 class SecretMountsTest {
     private static final ByteString CONTENT = ByteString.copyFromUtf8("s3cr3t-bytes");
 

@@ -14,6 +14,7 @@ import static dev.muster.worker.task.TaskLab.secretReference;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.Config;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The settings with which a container is created. */
+@Tag("kernel")
 class PreparationTest {
     private static final String SECRET_TEXT = "pa55-of-the-database";
 

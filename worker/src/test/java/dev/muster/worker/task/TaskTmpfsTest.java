@@ -11,6 +11,7 @@ import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.Mount;
 import dev.muster.api.VolumeOptions;
 import dev.muster.worker.mount.HeldPath;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files and directories below {@code /run} that tasks' containers get. */
+@Tag("kernel")
 class TaskTmpfsTest {
     private static final Path FUSE = Path.of("/dev/fuse");
 

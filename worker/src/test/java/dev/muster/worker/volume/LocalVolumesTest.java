@@ -3,6 +3,7 @@ package dev.muster.worker.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Mounts;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real mounts: needs root. */
+@Tag("kernel")
 class LocalVolumesTest {
     private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
 

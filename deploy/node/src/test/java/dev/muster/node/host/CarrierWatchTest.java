@@ -2,6 +2,7 @@ package dev.muster.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CarrierWatchTest {
     private static final CountDownLatch RELEASE = new CountDownLatch(1);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
 import java.net.NetworkInterface;
@@ -52,6 +53,7 @@ class HostAddressesTest {
     }
 
     @Test
+    @Tag("kernel")
     void leavesOutALinkThatIsDeletedAfterItWasListed() {
         assumeTrue("root".equals(System.getProperty("user.name")), "a network namespace needs root");
 

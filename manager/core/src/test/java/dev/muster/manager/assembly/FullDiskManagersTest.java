@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.ByteString;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.state.ClusterReducer;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole managers of one cluster, of which one has a small disk of its own. */
 @Timeout(180)
+@Tag("kernel")
 class FullDiskManagersTest {
     @TempDir
     private Path directory;

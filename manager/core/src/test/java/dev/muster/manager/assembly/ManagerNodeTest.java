@@ -4,6 +4,7 @@ import static dev.muster.manager.assembly.TestNodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
 import dev.muster.api.ClusterSpec;
@@ -64,6 +65,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole manager on loopback: real Raft with its files, real TLS, real gRPC. */
+@Tag("slow")
 class ManagerNodeTest {
     private static final SecureRandom SECURE = new SecureRandom();
     private static final TimeAndRandomness SOURCES = new TimeAndRandomness(

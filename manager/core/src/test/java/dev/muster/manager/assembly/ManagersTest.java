@@ -9,6 +9,7 @@ import static dev.muster.manager.assembly.TestNodes.setRole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.NodeRole;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole managers of one cluster: what they do for each other. */
 @Timeout(180)
+@Tag("slow")
 class ManagersTest {
     @TempDir
     private Path directory;

@@ -5,6 +5,7 @@ import static dev.muster.manager.assembly.TestNodes.node;
 import static dev.muster.manager.assembly.TestNodes.setRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.Availability;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to the open streams of a node at a manager when the node is removed or demoted. */
 @Timeout(90)
+@Tag("slow")
 class StandingStreamsTest {
     @TempDir
     private Path directory;

@@ -2,6 +2,7 @@ package dev.muster.manager.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.NetworkEndpoint;
@@ -27,6 +28,7 @@ class TablePartsTest {
     /** Rows come, go and change, some at a time, from an empty table on. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
+    @Tag("slow")
     void changesLeadToTheSamePartsAsTheTableItself(int seed) {
         var random = new SplittableRandom(seed);
         var table = NetworkTable.of(Map.of());

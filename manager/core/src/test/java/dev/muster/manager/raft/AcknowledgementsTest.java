@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.manager.raft.RaftCaller.Appends;
 import dev.muster.manager.raft.TestManagers.Manager;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A follower acknowledges only what it has on its disk, and its leader learns of all that it has. */
 @Timeout(120)
+@Tag("slow")
 class AcknowledgementsTest {
     /** So many entries that the next request arrives while they are still being written. */
     private static final int LAST = 200;

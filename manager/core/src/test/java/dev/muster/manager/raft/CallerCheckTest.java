@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.Cluster;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an open connection may still do after the manager that opened it was demoted or removed. */
 @Timeout(60)
+@Tag("slow")
 class CallerCheckTest {
     @TempDir
     private Path directory;

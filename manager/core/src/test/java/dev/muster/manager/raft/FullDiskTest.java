@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Config;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Managers on small file systems of their own, which fill up and are emptied again. */
 @Timeout(180)
+@Tag("kernel")
 class FullDiskTest {
     private static final int CONFIG_BYTES = 900_000;
 

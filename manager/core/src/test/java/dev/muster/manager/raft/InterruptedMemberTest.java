@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.manager.raft.TestManagers.Manager;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member that was interrupted while it received a snapshot, or that Ratis has closed. */
 @Timeout(120)
+@Tag("slow")
 class InterruptedMemberTest {
     @TempDir
     private Path directory;

@@ -4,6 +4,7 @@ import static dev.muster.manager.raft.TestManagers.AT;
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.DataKey;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Another data key comes into use in a group of real members, around snapshots and restarts. */
 @Timeout(180)
+@Tag("slow")
 class KeyRotationTest {
     private static final long SNAPSHOT_ENTRIES = 60;
 

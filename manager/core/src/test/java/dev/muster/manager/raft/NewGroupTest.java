@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.Config;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A new group from what one member of an old one has on its disk. */
 @Timeout(180)
+@Tag("slow")
 class NewGroupTest {
     private static final RandomGenerator RANDOM = RandomGenerator.getDefault();
 

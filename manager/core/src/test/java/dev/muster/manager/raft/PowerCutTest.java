@@ -4,6 +4,7 @@ import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.manager.raft.TestManagers.Manager;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What follower n2 has answered is on its block device. Killing a process cannot show this: it loses no unsynced byte. */
 @Timeout(180)
+@Tag("kernel")
 class PowerCutTest {
     private static final int MAX_COPIES = 40;
 

@@ -4,6 +4,7 @@ import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Timestamps;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(180)
+@Tag("slow")
 class RaftGroupTest {
     private static final long SNAPSHOT_ENTRIES = 60;
 

@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ChangeSet;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("slow")
 class RaftNodeTest {
     private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
     private static final String HUSH = "nobody may find this on the disk";

@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.Config;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A follower whose host is suspended reads nothing, but its connections stay open. */
 @Timeout(180)
+@Tag("slow")
 class SlowFollowerTest {
     private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
     private static final int OBJECT_BYTES = 900 * 1024;

@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.muster.api.ContainerSpec;
 import dev.muster.worker.runtime.ContainerMount;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Tag("kernel")
 class CrunRealTest extends ContainerdRuntimeRealTest {
     /** By a script that hides version 2 of cgroups, of which crun wants all controllers or none. */
     @Override

@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
+@Tag("kernel")
 class RuncRealTest extends ContainerdRuntimeRealTest {
     @Override
     String ociRuntime() {

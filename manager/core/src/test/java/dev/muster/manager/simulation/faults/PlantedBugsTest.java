@@ -2,12 +2,14 @@ package dev.muster.manager.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the checkers find the planted bugs. */
+@Tag("slow")
 class PlantedBugsTest {
     /** Each bug shows within this many seeds; most do in the first. */
     private static final int MAX_SEEDS = 40;
