@@ -2,7 +2,6 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.dns.DnsClient.Answer;
 import dev.muster.net.dns.OutsideDns;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The DNS answers that containers get at 127.0.0.11. */

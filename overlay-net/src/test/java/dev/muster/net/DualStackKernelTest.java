@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.Capture;
 import dev.muster.net.link.Lab;
@@ -12,6 +11,7 @@ import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The network "front" with IPv6: 10.0.1.11 is fd00:1::b, and the virtual address is fd00:1::64. */

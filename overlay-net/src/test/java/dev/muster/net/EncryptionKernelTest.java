@@ -2,7 +2,6 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.Capture;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
@@ -12,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An encrypted network on two hosts, with the real WireGuard, and a capture of the wire between them. */

@@ -3,7 +3,6 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.IPV6_PORTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.link.Lab;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts a and c get IPv6 addresses while tasks run on a and b. */

@@ -3,8 +3,6 @@ package dev.muster.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
-import org.awaitility.Awaitility;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
@@ -19,8 +17,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that come and go, daemons that restart. */
@@ -362,6 +362,11 @@ final class LifeKernelTest {
     }
 
     private static void await(Duration atMost, BooleanSupplier condition) {
-Awaitility.await().atMost(atMost).pollInterval(Duration.ofMillis(10)).pollInSameThread().dontCatchUncaughtExceptions().untilOrTimeout(condition::getAsBoolean);
+        Awaitility.await()
+                .atMost(atMost)
+                .pollInterval(Duration.ofMillis(10))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .untilOrTimeout(condition::getAsBoolean);
     }
 }

@@ -3,12 +3,12 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The overlay beside ufw and firewalld themselves. They run on host "a", with a copy of their default settings. */

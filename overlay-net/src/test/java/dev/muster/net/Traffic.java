@@ -2,7 +2,6 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 
 /** Small servers and clients inside namespaces. A server answers with its name and the address it was called from. */
 final class Traffic implements AutoCloseable {
@@ -225,6 +225,12 @@ final class Traffic implements AutoCloseable {
 
     /** Waits up to a minute for the condition. */
     static void until(String what, BooleanSupplier condition) {
-Awaitility.await(what).atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(50)).pollInSameThread().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO).until(condition::getAsBoolean);
+        Awaitility.await(what)
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(50))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .until(condition::getAsBoolean);
     }
 }

@@ -2,8 +2,6 @@ package dev.muster.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import dev.muster.api.ImageReference;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.worker.image.RegistrySettings;
@@ -18,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 
 /**
  * A host for one worker: a directory, a network namespace with a card, a cgroup, and a registry with busybox. Needs root.
@@ -126,7 +126,12 @@ final class RealHost implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(5)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
+        Awaitility.await(what)
+                .atMost(DEADLINE)
+                .pollInterval(Duration.ofMillis(5))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .until(condition::getAsBoolean);
     }
 
     static boolean emptyOrAbsent(Path path) {

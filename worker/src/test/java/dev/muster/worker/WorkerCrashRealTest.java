@@ -5,7 +5,6 @@ import static dev.muster.api.TaskState.TASK_SHUTDOWN;
 import static dev.muster.worker.RealHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
@@ -27,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A worker process that is killed at any moment, over and over; the next process finishes its work. Needs root. */

@@ -9,7 +9,6 @@ import static dev.muster.worker.RealHost.await;
 import static dev.muster.worker.RealHost.emptyOrAbsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
@@ -44,6 +43,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A whole worker on real containerd, runc, registry and overlay networks, against a fake manager: needs root. */

@@ -3,7 +3,6 @@ package dev.muster.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
 import dev.muster.api.IssueCertificateRequest;
@@ -43,6 +42,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -295,7 +295,10 @@ class TlsTest {
 
             renewer.wantSigner(key);
             renewer.wantRoots(root.roots());
-            Awaitility.await().dontCatchUncaughtExceptions().atMost(TIMEOUT).until(() -> tls.identity().roots().equals(root.roots()));
+            Awaitility.await()
+                    .dontCatchUncaughtExceptions()
+                    .atMost(TIMEOUT)
+                    .until(() -> tls.identity().roots().equals(root.roots()));
             assertThat(tls.identity().certificate())
                     .as("it is valid under the new root too, so it stays")
                     .isEqualTo(next.certificate());
@@ -330,4 +333,3 @@ class TlsTest {
         }
     }
 }
-

@@ -1,7 +1,5 @@
 package dev.muster.worker.image;
 
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import dev.muster.api.ImageReference;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,11 +8,13 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 
 /** Debian's docker-registry on 127.0.0.1 with a password, and with TLS unless it is a plain one, filled by skopeo. */
 public final class TestRegistry implements AutoCloseable {
@@ -114,7 +114,11 @@ public final class TestRegistry implements AutoCloseable {
     }
 
     private void awaitListening() {
-Awaitility.await("the registry listens; see " + directory.resolve("log")).atMost(Duration.ofSeconds(20)).dontCatchUncaughtExceptions().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        Awaitility.await("the registry listens; see " + directory.resolve("log"))
+                .atMost(Duration.ofSeconds(20))
+                .dontCatchUncaughtExceptions()
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
     }
 
     public String host() {

@@ -3,7 +3,6 @@ package dev.muster.worker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.awaitility.Awaitility;
 import dev.muster.api.Driver;
 import dev.muster.api.LogStream;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,7 +63,12 @@ class LogSpoolTest {
     }
 
     static void await(Duration patience, BooleanSupplier condition) {
-Awaitility.await().atMost(patience).pollInterval(Duration.ofMillis(5)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
+        Awaitility.await()
+                .atMost(patience)
+                .pollInterval(Duration.ofMillis(5))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .until(condition::getAsBoolean);
     }
 
     @Test

@@ -2,9 +2,9 @@ package dev.muster.worker.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,7 +28,9 @@ class CpuLimiterTest {
         var first = turnstile.enter();
         try (var _ = turnstile.enter()) {
             var third = another();
-            Awaitility.await().dontCatchUncaughtExceptions().until(() -> third.getState() == Thread.State.TIMED_WAITING);
+            Awaitility.await()
+                    .dontCatchUncaughtExceptions()
+                    .until(() -> third.getState() == Thread.State.TIMED_WAITING);
 
             first.leave();
             third.join();

@@ -14,7 +14,6 @@ import static dev.muster.worker.task.TaskLab.secretReference;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.api.Config;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
@@ -39,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,5 @@
 package dev.muster.worker.task;
 
-
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigReference;
@@ -28,12 +25,14 @@ import dev.muster.worker.volume.LocalVolumes;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 
 /** A node with a fake runtime, images, logs and network, and real secrets, volumes and journal: needs root. */
 public final class TaskLab implements AutoCloseable {
@@ -224,6 +223,11 @@ public final class TaskLab implements AutoCloseable {
 
     /** Waits for a condition, with a deadline. */
     public static void await(String what, BooleanSupplier condition) {
-Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(2)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
+        Awaitility.await(what)
+                .atMost(DEADLINE)
+                .pollInterval(Duration.ofMillis(2))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .until(condition::getAsBoolean);
     }
 }

@@ -5,7 +5,6 @@ import static dev.muster.manager.assembly.TestNodes.node;
 import static dev.muster.manager.assembly.TestNodes.setRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.Availability;
@@ -44,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

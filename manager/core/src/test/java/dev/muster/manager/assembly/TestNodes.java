@@ -2,7 +2,6 @@ package dev.muster.manager.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
 import dev.muster.api.ClusterSpec;
@@ -43,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.awaitility.Awaitility;
 
 /** Whole managers of one cluster on loopback, for tests: real Raft with its files, real TLS, real gRPC. */
 final class TestNodes implements AutoCloseable {
@@ -237,7 +237,12 @@ final class TestNodes implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-Awaitility.await(what).atMost(LONG).pollInterval(Duration.ofMillis(20)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
+        Awaitility.await(what)
+                .atMost(LONG)
+                .pollInterval(Duration.ofMillis(20))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .until(condition::getAsBoolean);
     }
 
     static boolean leads(Running one) {

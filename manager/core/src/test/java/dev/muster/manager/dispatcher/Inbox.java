@@ -1,6 +1,5 @@
 package dev.muster.manager.dispatcher;
 
-import org.awaitility.Awaitility;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -9,6 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the messages of a stream. */
@@ -73,6 +73,11 @@ final class Inbox<Q, T> implements ClientResponseObserver<Q, T> {
     }
 
     static void await(String what, BooleanSupplier condition) {
-Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
+        Awaitility.await(what)
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(5))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .until(condition::getAsBoolean);
     }
 }

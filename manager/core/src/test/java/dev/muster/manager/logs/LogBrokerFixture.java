@@ -2,7 +2,6 @@ package dev.muster.manager.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.LogContext;
 import dev.muster.api.LogMessage;
@@ -37,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -240,6 +240,11 @@ final class LogBrokerFixture {
     }
 
     static void await(String what, BooleanSupplier condition) {
-Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(2)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
+        Awaitility.await(what)
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(2))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .until(condition::getAsBoolean);
     }
 }

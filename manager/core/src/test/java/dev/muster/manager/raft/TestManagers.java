@@ -1,6 +1,5 @@
 package dev.muster.manager.raft;
 
-import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ChangeSet;
@@ -32,6 +31,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 
 /** Managers of one cluster in this process: real Raft, real TLS, real files. */
 final class TestManagers implements AutoCloseable {
@@ -229,7 +229,12 @@ final class TestManagers implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-Awaitility.await(what).atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(5)).pollInSameThread().dontCatchUncaughtExceptions().until(condition::getAsBoolean);
+        Awaitility.await(what)
+                .atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(5))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .until(condition::getAsBoolean);
     }
 
     private Manager remember(Manager manager) {

@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -17,6 +16,7 @@ import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -56,7 +56,9 @@ class FailureWatchTest {
                             .put(failed("late", now, "task: non-zero exit (1)"))
                             .build(),
                     Touched.EVERYTHING);
-            Awaitility.await().dontCatchUncaughtExceptions().until(() -> watch.lastHour().get("web").count() >= 2);
+            Awaitility.await()
+                    .dontCatchUncaughtExceptions()
+                    .until(() -> watch.lastHour().get("web").count() >= 2);
             assertThat(watch.lastHour().get("web")).isEqualTo(new Failures(2, now, "exit code 1"));
 
             now = now.plus(Duration.ofMinutes(59));

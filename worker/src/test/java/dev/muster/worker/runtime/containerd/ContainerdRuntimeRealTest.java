@@ -2,7 +2,6 @@ package dev.muster.worker.runtime.containerd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ImageReference;
 import dev.muster.api.Limits;
@@ -47,7 +46,6 @@ import org.junit.jupiter.api.io.TempDir;
  * runtime.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("kernel")
 abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, HostAccessContract, CommandContract {
 
     @TempDir

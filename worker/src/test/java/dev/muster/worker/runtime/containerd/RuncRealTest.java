@@ -1,5 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
+import org.junit.jupiter.api.Tag;
+
 @Tag("kernel")
 class RuncRealTest extends ContainerdRuntimeRealTest {
     @Override

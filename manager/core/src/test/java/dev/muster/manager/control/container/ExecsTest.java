@@ -3,7 +3,6 @@ package dev.muster.manager.control.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.awaitility.Awaitility;
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.ExecEnd;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,8 +167,19 @@ class ExecsTest {
 
     /** The audit entries of commands, once there are this many; the entries for their ends come a little later. */
     private List<AuditEntry> audit(int entries) {
-return Awaitility.await().dontCatchUncaughtExceptions().until(() -> cluster.control.audit().list(ListAuditRequest.getDefaultInstance()).getEntriesList().stream()
- .filter(entry -> entry.getAction().startsWith("Exec")).toList(), found -> found.size() >= entries);
+        return Awaitility.await()
+                .dontCatchUncaughtExceptions()
+                .until(
+                        () ->
+                                cluster
+                                        .control
+                                        .audit()
+                                        .list(ListAuditRequest.getDefaultInstance())
+                                        .getEntriesList()
+                                        .stream()
+                                        .filter(entry -> entry.getAction().startsWith("Exec"))
+                                        .toList(),
+                        found -> found.size() >= entries);
     }
 
     @Test

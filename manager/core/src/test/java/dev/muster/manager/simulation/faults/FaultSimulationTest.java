@@ -2,9 +2,9 @@ package dev.muster.manager.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs many seeds, each with its own cluster and its own faults. {@code deploy/sim.sh} runs more. */
