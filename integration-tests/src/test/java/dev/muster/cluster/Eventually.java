@@ -1,8 +1,8 @@
 package dev.muster.cluster;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
-import java.time.Duration;
 
 /** Waits for a condition, with a timeout. */
 public final class Eventually {
@@ -24,12 +24,22 @@ public final class Eventually {
      * that the assertions take themselves comes on top.
      */
     public static void within(Duration bound, Assertions assertions) {
-var attempts = new AtomicLong(bound.dividedBy(STEP));
-try {
-Awaitility.await().forever().pollDelay(Duration.ZERO).pollInterval(STEP).pollInSameThread().dontCatchUncaughtExceptions()
-.ignoreExceptionsMatching((Throwable _) -> attempts.decrementAndGet() > 0).until(() -> { assertions.check(); return true; });
-} catch (AssertionError | Exception last) {
-throw new AssertionError(TIME_LIMIT + "still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);
-}
+        var attempts = new AtomicLong(bound.dividedBy(STEP));
+        try {
+            Awaitility.await()
+                    .forever()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(STEP)
+                    .pollInSameThread()
+                    .dontCatchUncaughtExceptions()
+                    .ignoreExceptionsMatching((Throwable _) -> attempts.decrementAndGet() > 0)
+                    .until(() -> {
+                        assertions.check();
+                        return true;
+                    });
+        } catch (AssertionError | Exception last) {
+            throw new AssertionError(
+                    TIME_LIMIT + "still so after " + bound.toSeconds() + " s: " + last.getMessage(), last);
+        }
     }
 }

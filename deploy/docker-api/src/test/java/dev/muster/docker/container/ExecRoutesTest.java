@@ -3,7 +3,6 @@ package dev.muster.docker.container;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,7 +145,9 @@ class ExecRoutesTest {
         node.join();
         assertThat(client.get("/exec/" + id + "/json").body()).contains("\"Running\":true", "\"Pid\":77");
         end(commands.take().user(), 0, "");
-        Awaitility.await().dontCatchUncaughtExceptions().until(() -> client.get("/exec/" + id + "/json").body().contains("\"Running\":false,\"ExitCode\":0"));
+        Awaitility.await()
+                .dontCatchUncaughtExceptions()
+                .until(() -> client.get("/exec/" + id + "/json").body().contains("\"Running\":false,\"ExitCode\":0"));
     }
 
     @Test

@@ -3,12 +3,12 @@ package dev.muster.node.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.awaitility.Awaitility;
 import dev.muster.api.LocalNodeState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,7 +20,9 @@ class MemberStatusTest {
         var member = new AtomicReference<Optional<String>>(Optional.empty());
         var call = new FutureTask<>(() -> status.require(member::get));
         var caller = Thread.ofPlatform().daemon().start(call);
-        Awaitility.await().dontCatchUncaughtExceptions().until(() -> !caller.isAlive() || caller.getState() == Thread.State.TIMED_WAITING);
+        Awaitility.await()
+                .dontCatchUncaughtExceptions()
+                .until(() -> !caller.isAlive() || caller.getState() == Thread.State.TIMED_WAITING);
 
         member.set(Optional.of("manager"));
         status.resumed();
