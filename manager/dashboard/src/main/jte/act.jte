@@ -10,10 +10,17 @@
 <dialog id="${id}" aria-labelledby="${id}-h">
   <h2 id="${id}-h">${title}</h2>
   <form data-path="${path}">
-    @for(var field : fields.entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor
-    @if(content != null)${content}@endif
-    @if(!command.isEmpty())<div class="cmd"><code data-command="${command}">${command}</code><button type="button" class="plain" data-copy>Copy</button></div>@endif
+    @template.fields(fields = fields)
+    @if(content != null)
+      ${content}
+    @endif
+    @if(!command.isEmpty())
+      @template.command(text = command, pattern = command)
+    @endif
     <p class="wrong" role="alert" hidden></p>
-    <div class="acts"><button type="button" data-close autofocus>Cancel <kbd>Esc</kbd></button><button class="main">${button}</button></div>
+    <div class="acts">
+      <button type="button" data-close autofocus>Cancel <kbd>Esc</kbd></button>
+      <button class="main">${button}</button>
+    </div>
   </form>
 </dialog>

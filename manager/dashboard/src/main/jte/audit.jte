@@ -3,27 +3,40 @@
 @param Frame frame
 @param AuditView view
 @template.frame(frame = frame, content = @`
-<section class="part">
-  <header><h2>Audit</h2><p>newest first</p></header>
-  <div class="stack">
-  <form class="bar-f" role="search" data-query>
-    <input type="search" name="actor" value="${view.asked().get("actor")}" placeholder="who" aria-label="Who" list="people" size="10">
-    <input type="search" name="address" value="${view.asked().get("address")}" placeholder="from" aria-label="From" size="10">
-    <input type="search" name="action" value="${view.asked().get("action")}" placeholder="did" aria-label="Did" list="actions" size="14">
-    <input type="search" name="object" value="${view.asked().get("object")}" placeholder="to" aria-label="To" size="14">
-    <input type="search" name="since" value="${view.asked().get("since")}" placeholder="in the last 24h" aria-label="In the last, such as 24h" size="12">
-    <button>Show</button>
-    <datalist id="people">@for(var name : view.people())<option value="${name}"></option>@endfor</datalist>
-    <datalist id="actions">@for(var name : view.actions())<option value="${name}"></option>@endfor</datalist>
-  </form>
-  @if(view.entries().rows().isEmpty())<p class="soft">Nothing matches. <a href="/audit">Show all</a></p>@else
-  @template.entries(entries = view.entries().rows())
-  @endif
-  @if(view.entries().number() > 1 || view.entries().hasNext())
-  <p class="acts">@if(view.entries().number() > 1)<a class="btn" href="${view.link(view.entries().number() - 1)}">Later</a>@endif
-  <span class="soft">page ${view.entries().number()}, ${view.entries().found()} entries</span>
-  @if(view.entries().hasNext())<a class="btn" href="${view.link(view.entries().number() + 1)}">Earlier</a>@endif</p>
-  @endif
-  </div>
-</section>
+  <section class="part">
+    @template.heading(title = "Audit", note = "newest first")
+    <div class="stack">
+      <form class="bar-f" role="search" data-query>
+        <input type="search" name="actor" value="${view.asked().get("actor")}" placeholder="who" aria-label="Who"
+               list="people" size="10">
+        <input type="search" name="address" value="${view.asked().get("address")}" placeholder="from" aria-label="From"
+               size="10">
+        <input type="search" name="action" value="${view.asked().get("action")}" placeholder="did" aria-label="Did"
+               list="actions" size="14">
+        <input type="search" name="object" value="${view.asked().get("object")}" placeholder="to" aria-label="To"
+               size="14">
+        <input type="search" name="since" value="${view.asked().get("since")}" placeholder="in the last 24h"
+               aria-label="In the last, such as 24h" size="12">
+        <button>Show</button>
+        @template.suggestions(id = "people", values = view.people())
+        @template.suggestions(id = "actions", values = view.actions())
+      </form>
+      @if(view.entries().rows().isEmpty())
+        <p class="soft">Nothing matches. <a href="/audit">Show all</a></p>
+      @else
+        @template.entries(entries = view.entries().rows())
+      @endif
+      @if(view.entries().number() > 1 || view.entries().hasNext())
+        <p class="acts">
+          @if(view.entries().number() > 1)
+            <a class="btn" href="${view.link(view.entries().number() - 1)}">Later</a>
+          @endif
+          <span class="soft">page ${view.entries().number()}, ${view.entries().found()} entries</span>
+          @if(view.entries().hasNext())
+            <a class="btn" href="${view.link(view.entries().number() + 1)}">Earlier</a>
+          @endif
+        </p>
+      @endif
+    </div>
+  </section>
 `)

@@ -1,10 +1,26 @@
 @import dev.muster.manager.dashboard.view.UsageCharts
 @param UsageCharts.Chart chart
 <figure>
-  <figcaption>${chart.title()} <b>${chart.now()}</b>@if(!chart.limitSays().isEmpty()) <span class="soft">${chart.limitSays()}</span>@endif <span class="soft">${chart.top()}</span></figcaption>
-  <svg class="chart" viewBox="0 0 450 80" preserveAspectRatio="none" role="img" aria-label="${chart.title()} of each task in the last 15 minutes, ${chart.now()} at most now">
-    @if(chart.limit() >= 0)<line class="limit" x1="0" x2="450" y1="${chart.limit()}" y2="${chart.limit()}"/>@endif
-    @for(var line : chart.lines())<polyline class="${line.ended() ? "gone" : null}" points="${line.points()}"><title>${line.name()}</title></polyline>@endfor
+  <figcaption>
+    ${chart.title()} <b>${chart.now()}</b>
+    @if(!chart.limitSays().isEmpty())
+      <span class="soft">${chart.limitSays()}</span>
+    @endif
+    <span class="soft">${chart.top()}</span>
+  </figcaption>
+  <svg class="chart" viewBox="0 0 450 80" preserveAspectRatio="none" role="img"
+       aria-label="${chart.title()} of each task in the last 15 minutes, ${chart.now()} at most now">
+    @if(chart.limit() >= 0)
+      <line class="limit" x1="0" x2="450" y1="${chart.limit()}" y2="${chart.limit()}"/>
+    @endif
+    @for(var line : chart.lines())
+      <polyline class="${line.ended() ? "gone" : null}" points="${line.points()}">
+        <title>${line.name()}</title>
+      </polyline>
+    @endfor
   </svg>
-  <p class="soft"><span>15 min ago</span><span>now</span></p>
+  <p class="soft">
+    <span>15 min ago</span>
+    <span>now</span>
+  </p>
 </figure>

@@ -2,10 +2,32 @@
 @import java.util.List
 @param List<AuditView.Entry> entries
 <table class="fold">
-  <thead><tr><th>Time</th><th>Who</th><th>From</th><th>Did</th><th>To</th><th>Result</th></tr></thead>
+  <thead>
+    <tr>
+      <th>Time</th>
+      <th>Who</th>
+      <th>From</th>
+      <th>Did</th>
+      <th>To</th>
+      <th>Result</th>
+    </tr>
+  </thead>
   <tbody>
-  @for(var entry : entries)
-    <tr><td class="one"><time datetime="${entry.at().exact()}" title="${entry.at().text()} ago">${entry.at().clock()}</time></td><td data-l="Who">${entry.who()}</td><td class="mono less">${entry.from()}</td><td data-l="Did">${entry.did()}</td><td class="wide">${entry.to()}@if(!entry.detail().isEmpty()) <span class="soft">${entry.detail()}</span>@endif</td><td class="${entry.result().equals("done") ? "soft less" : null}">${entry.result()}</td></tr>
-  @endfor
+    @for(var entry : entries)
+      <tr>
+        <td class="one">
+          <time datetime="${entry.at().exact()}" title="${entry.at().text()} ago">${entry.at().clock()}</time>
+        </td>
+        <td data-l="Who">${entry.who()}</td>
+        <td class="mono less">${entry.from()}</td>
+        <td data-l="Did">${entry.did()}</td>
+        @if(entry.detail().isEmpty())
+          <td class="wide">${entry.to()}</td>
+        @else
+          <td class="wide">${entry.to()} <span class="soft">${entry.detail()}</span></td>
+        @endif
+        <td class="${entry.result().equals("done") ? "soft less" : null}">${entry.result()}</td>
+      </tr>
+    @endfor
   </tbody>
 </table>

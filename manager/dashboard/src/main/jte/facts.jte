@@ -2,5 +2,8 @@
 @import java.util.List
 @param List<ServiceView.Fact> facts
 <dl class="diff">
-@for(var fact : facts)<dt>${fact.name()}</dt><dd>${fact.value()}</dd>@endfor
+  @for(var fact : facts)
+    <dt>${fact.name()}</dt>
+    <dd>${fact.value()}</dd>
+  @endfor
 </dl>

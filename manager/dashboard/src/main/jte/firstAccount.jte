@@ -1,8 +1,22 @@
 @import java.util.Map
 <section class="part" id="first-account">
-  <header><h2>Your account</h2></header>
-  <div class="acts"><p>Nobody has an account yet. With one, you sign in on every manager without a link.</p><button data-ask="account">Make an account…</button></div>
+  @template.heading(title = "Your account")
+  <div class="acts">
+    <p>Nobody has an account yet. With one, you sign in on every manager without a link.</p>
+    <button data-ask="account">Make an account…</button>
+  </div>
 </section>
-@template.act(id = "account", path = "/do/add-user", title = "Make your account", command = "muster user add --role admin {user}", button = "Make it", fields = Map.of("role", "admin", "then", "sign-in"), content = @`
-  <label>Name <input name="user" autocomplete="username" required></label>
-  <label>Password, 12 characters or more <input name="password" type="password" autocomplete="new-password" minlength="12" required></label>`)
+@template.act(
+  id = "account",
+  path = "/do/add-user",
+  title = "Make your account",
+  command = "muster user add --role admin {user}",
+  button = "Make it",
+  fields = Map.of("role", "admin", "then", "sign-in"),
+  content = @`
+    <label>Name <input name="user" autocomplete="username" required></label>
+    <label>
+      Password, 12 characters or more
+      <input name="password" type="password" autocomplete="new-password" minlength="12" required>
+    </label>
+  `)

@@ -1,15 +1,61 @@
 @import dev.muster.manager.dashboard.view.HealthView
 @param HealthView view
-@template.act(id = "worker-token", path = "/do/rotate-token", title = "Make a new token for workers?", command = "muster swarm join-token --rotate worker", button = "Make a new token", fields = view.with("role", "worker"), content = @`<p>Nobody can join as a worker with the old one. Nodes that have joined stay.</p>`)
-@template.act(id = "manager-token", path = "/do/rotate-token", title = "Make a new token for managers?", command = "muster swarm join-token --rotate manager", button = "Make a new token", fields = view.with("role", "manager"), content = @`<p>Nobody can join as a manager with the old one. Nodes that have joined stay.</p>`)
-@template.act(id = "root", path = "/do/rotate-root", title = "Replace the root certificate of the cluster?", command = "muster swarm ca --rotate", button = "Replace the root", fields = view.fields(), content = @`<p>All nodes get new certificates, and there are new join tokens. Containers run on. It ends when all nodes have taken part: remove those that never come back.</p><label>Type “replace the root” <input name="name" autocomplete="off" required></label>`)
-@template.act(id = "settings", path = "/do/settings", title = "Settings of the cluster", command = "muster swarm update --task-history-limit {history} --dispatcher-heartbeat {heartbeat} --cert-expiry {expiry} --snapshot-interval {interval} --max-snapshots {snapshots} {authorities?--external-ca protocol=cfssl,url=$}", button = "Save", fields = view.fields(), content = @`
-  <div class="pairs">
-  <label for="history">Ended tasks to keep of each slot</label><input id="history" name="history" value="${view.settings().history()}" inputmode="numeric" required>
-  <label for="heartbeat">How often nodes report</label><input id="heartbeat" name="heartbeat" value="${view.settings().heartbeat()}" required>
-  <label for="expiry">How long certificates of nodes are valid</label><input id="expiry" name="expiry" value="${view.settings().expiry()}" required>
-  <label for="interval">Log entries between two snapshots</label><input id="interval" name="interval" value="${view.settings().interval()}" inputmode="numeric" required>
-  <label for="snapshots">Old snapshots to keep</label><input id="snapshots" name="snapshots" value="${view.settings().snapshots()}" inputmode="numeric" required>
-  <label for="authorities">Authorities outside that sign certificates (cfssl), a URL in each line</label><textarea id="authorities" name="authorities" rows="2">${view.settings().authorities()}</textarea>
-  </div>
-  <p>To lock the managers, run <code>muster swarm update --autolock</code>. It prints the unlock key and signs everybody out. A lost key cannot be recovered once all managers have restarted.</p>`)
+@template.act(
+  id = "worker-token",
+  path = "/do/rotate-token",
+  title = "Make a new token for workers?",
+  command = "muster swarm join-token --rotate worker",
+  button = "Make a new token",
+  fields = view.with("role", "worker"),
+  content = @`<p>Nobody can join as a worker with the old one. Nodes that have joined stay.</p>`)
+@template.act(
+  id = "manager-token",
+  path = "/do/rotate-token",
+  title = "Make a new token for managers?",
+  command = "muster swarm join-token --rotate manager",
+  button = "Make a new token",
+  fields = view.with("role", "manager"),
+  content = @`<p>Nobody can join as a manager with the old one. Nodes that have joined stay.</p>`)
+@template.act(
+  id = "root",
+  path = "/do/rotate-root",
+  title = "Replace the root certificate of the cluster?",
+  command = "muster swarm ca --rotate",
+  button = "Replace the root",
+  fields = view.fields(),
+  content = @`
+    <p>
+      All nodes get new certificates, and there are new join tokens. Containers run on. It ends when all nodes have
+      taken part: remove those that never come back.
+    </p>
+    @template.confirmation(label = "Type “replace the root”")
+  `)
+@template.act(
+  id = "settings",
+  path = "/do/settings",
+  title = "Settings of the cluster",
+  command = "muster swarm update --task-history-limit {history} --dispatcher-heartbeat {heartbeat}"
+    + " --cert-expiry {expiry} --snapshot-interval {interval} --max-snapshots {snapshots}"
+    + " {authorities?--external-ca protocol=cfssl,url=$}",
+  button = "Save",
+  fields = view.fields(),
+  content = @`
+    <div class="pairs">
+      <label for="history">Ended tasks to keep of each slot</label>
+      <input id="history" name="history" value="${view.settings().history()}" inputmode="numeric" required>
+      <label for="heartbeat">How often nodes report</label>
+      <input id="heartbeat" name="heartbeat" value="${view.settings().heartbeat()}" required>
+      <label for="expiry">How long certificates of nodes are valid</label>
+      <input id="expiry" name="expiry" value="${view.settings().expiry()}" required>
+      <label for="interval">Log entries between two snapshots</label>
+      <input id="interval" name="interval" value="${view.settings().interval()}" inputmode="numeric" required>
+      <label for="snapshots">Old snapshots to keep</label>
+      <input id="snapshots" name="snapshots" value="${view.settings().snapshots()}" inputmode="numeric" required>
+      <label for="authorities">Authorities outside that sign certificates (cfssl), a URL in each line</label>
+      <textarea id="authorities" name="authorities" rows="2">${view.settings().authorities()}</textarea>
+    </div>
+    <p>
+      To lock the managers, run <code>muster swarm update --autolock</code>. It prints the unlock key and signs
+      everybody out. A lost key cannot be recovered once all managers have restarted.
+    </p>
+  `)

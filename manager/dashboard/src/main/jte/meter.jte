@@ -1,3 +1,10 @@
 @import dev.muster.manager.dashboard.view.Meter
 @param Meter meter
-@if(meter.known())${meter.used()}<span class="u"> %</span>@else<span title="not known">–</span>@endif<svg class="bar" aria-hidden="true"><rect class="t" width="100%" height="4"/>@if(meter.known())<rect width="${meter.used()}%" height="4"/>@endif@if(meter.reserved() > 0)<rect class="r" x="${meter.reserved()}%" y="-2" width="1.5" height="8"/>@endif</svg>
+@if(meter.known())
+  ${meter.used()}<span class="u"> %</span>
+@else
+  <span title="not known">–</span>
+@endif
+<svg class="bar" aria-hidden="true">
+  @template.bar(meter = meter)
+</svg>

@@ -1,28 +1,65 @@
-@import dev.muster.rpc.UserRole
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.NetworkView
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param NetworkView view
 !{var may = frame.may(UserRole.OPERATOR);}
-@template.frame(frame = frame, crumb = @`<a href="/networks">Networks</a> / ${view.network().name()}`, acts = @`<button data-ask="remove" disabled="${!may || !view.network().removes()}">Remove…</button>@if(!may)<span class="soft">needs the role operator</span>@elseif(!view.network().removes())<span class="soft">can be removed when nothing uses it</span>@endif`, content = @`
-<section class="part">
-  <header><h2>Services</h2><p>and the address at which the others reach them</p></header>
-  @if(view.members().isEmpty())<p class="soft">There are none.</p>@else
-  <table class="fold">
-    <thead><tr><th>Name</th><th>Address</th><th class="num">Tasks</th></tr></thead>
-    <tbody>
-    @for(var member : view.members())
-      <tr><th scope="row"><a href="/services/${member.service()}">${member.service()}</a></th><td class="mono">@if(member.address().isEmpty())<span class="soft">each task its own</span>@else${member.address()}@endif</td><td class="num" data-l="Tasks">${member.tasks()}</td></tr>
-    @endfor
-    </tbody>
-  </table>
-  @endif
-</section>
-<section class="part">
-  <header><h2>Definition</h2></header>
-  @template.facts(facts = view.facts())
-</section>
-@if(may && view.network().removes())
-@template.act(id = "remove", path = "/do/remove-network", title = "Remove the network " + view.network().name() + "?", command = "muster network rm " + view.network().name(), button = "Remove", fields = view.fields(), content = @`<p>No service uses it.</p><label>Type its name <input name="name" autocomplete="off" required></label>`)
-@endif
-`)
+@template.frame(
+  frame = frame,
+  crumb = @`<a href="/networks">Networks</a> / ${view.network().name()}`,
+  acts = @`
+    <button data-ask="remove" disabled="${!may || !view.network().removes()}">Remove…</button>
+    @if(!may)
+      <span class="soft">needs the role operator</span>
+    @elseif(!view.network().removes())
+      <span class="soft">can be removed when nothing uses it</span>
+    @endif
+  `,
+  content = @`
+    <section class="part">
+      @template.heading(title = "Services", note = "and the address at which the others reach them")
+      @if(view.members().isEmpty())
+        <p class="soft">There are none.</p>
+      @else
+        <table class="fold">
+          <thead>
+            <tr>
+              <th>Name</th>
+              <th>Address</th>
+              <th class="num">Tasks</th>
+            </tr>
+          </thead>
+          <tbody>
+            @for(var member : view.members())
+              <tr>
+                <th scope="row"><a href="/services/${member.service()}">${member.service()}</a></th>
+                @if(member.address().isEmpty())
+                  <td class="mono"><span class="soft">each task its own</span></td>
+                @else
+                  <td class="mono">${member.address()}</td>
+                @endif
+                <td class="num" data-l="Tasks">${member.tasks()}</td>
+              </tr>
+            @endfor
+          </tbody>
+        </table>
+      @endif
+    </section>
+    <section class="part">
+      @template.heading(title = "Definition")
+      @template.facts(facts = view.facts())
+    </section>
+    @if(may && view.network().removes())
+      @template.act(
+        id = "remove",
+        path = "/do/remove-network",
+        title = "Remove the network " + view.network().name() + "?",
+        command = "muster network rm " + view.network().name(),
+        button = "Remove",
+        fields = view.fields(),
+        content = @`
+          <p>No service uses it.</p>
+          @template.confirmation()
+        `)
+    @endif
+  `)

@@ -1,33 +1,82 @@
-@import dev.muster.rpc.UserRole
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.NetworksView
+@import dev.muster.rpc.UserRole
 @import java.util.Map
 @param Frame frame
 @param NetworksView view
 !{var may = frame.may(UserRole.OPERATOR);}
-@template.frame(frame = frame, acts = @`<button data-ask="create" disabled="${!may}">Create a network…</button>@if(!may)<span class="soft">needs the role operator</span>@endif`, content = @`
-<section class="part">
-  <header><h2>Networks</h2><p>Services in the same one can talk to each other.</p></header>
-  <div class="stack">
-  @template.filter(filter = view.networks().filter(), what = "name, subnet, service")
-  @if(!view.networks().rows().isEmpty())
-  <table class="fold">
-    <thead><tr><th>Name</th><th>Services</th><th>Subnet</th><th class="num">Addresses taken</th><th>Kind</th><th><span class="vh">Action</span></th></tr></thead>
-    <tbody>
-    @for(var row : view.networks().rows())
-      <tr><th scope="row"><a href="/networks/${row.name()}">${row.name()}</a></th><td>@template.usedBy(users = row.users())</td><td class="mono" data-l="Subnet">@if(row.error().isEmpty())${row.subnet()}@else<i class="m bad"></i><span>none</span>@endif</td><td class="num use" data-l="Addresses"><svg class="bar" aria-hidden="true"><rect class="t" width="100%" height="4"/><rect width="${row.addresses().percent()}%" height="4"/></svg>${row.addresses().taken()} <span class="soft">of ${row.addresses().all()}</span></td><td class="less">${row.kind()}</td><td class="num">@if(may && row.removes())<button class="plain" data-borrow="remove" data-from="/networks/${row.name()}">Remove…</button>@endif</td></tr>
-    @endfor
-    </tbody>
-  </table>
-  @endif
-  @template.pager(page = view.networks(), what = "networks")
-  </div>
-</section>
-@if(may)
-@template.act(id = "create", path = "/do/create-network", title = "Create a network for services", command = "muster network create --driver overlay {internal?--internal} {attachable?--attachable} {subnet?--subnet $} {name}", button = "Create", fields = Map.of(), content = @`
-  <label>Name <input name="name" autocomplete="off" required></label>
-  <label>Subnet <input name="subnet" placeholder="the next one that is free" autocomplete="off"></label>
-  <label class="tick"><input type="checkbox" name="internal" value="1"> Containers reach nothing outside of it</label>
-  <label class="tick"><input type="checkbox" name="attachable" value="1"> Containers outside of services may be attached</label>`)
-@endif
-`)
+@template.frame(
+  frame = frame,
+  acts = @`
+    <button data-ask="create" disabled="${!may}">Create a network…</button>
+    @if(!may)
+      <span class="soft">needs the role operator</span>
+    @endif
+  `,
+  content = @`
+    <section class="part">
+      @template.heading(title = "Networks", note = "Services in the same one can talk to each other.")
+      <div class="stack">
+        @template.filter(filter = view.networks().filter(), what = "name, subnet, service")
+        @if(!view.networks().rows().isEmpty())
+          <table class="fold">
+            <thead>
+              <tr>
+                <th>Name</th>
+                <th>Services</th>
+                <th>Subnet</th>
+                <th class="num">Addresses taken</th>
+                <th>Kind</th>
+                <th><span class="vh">Action</span></th>
+              </tr>
+            </thead>
+            <tbody>
+              @for(var row : view.networks().rows())
+                <tr>
+                  <th scope="row"><a href="/networks/${row.name()}">${row.name()}</a></th>
+                  <td>@template.usedBy(users = row.users())</td>
+                  @if(row.error().isEmpty())
+                    <td class="mono" data-l="Subnet">${row.subnet()}</td>
+                  @else
+                    <td class="mono" data-l="Subnet"><i class="m bad"></i><span>none</span></td>
+                  @endif
+                  <td class="num use" data-l="Addresses">
+                    <svg class="bar" aria-hidden="true">
+                      <rect class="t" width="100%" height="4"/>
+                      <rect width="${row.addresses().percent()}%" height="4"/>
+                    </svg>${row.addresses().taken()}
+                    <span class="soft">of ${row.addresses().all()}</span>
+                  </td>
+                  <td class="less">${row.kind()}</td>
+                  <td class="num">@if(may && row.removes())
+                    <button class="plain" data-borrow="remove" data-from="/networks/${row.name()}">Remove…</button>
+                  @endif</td>
+                </tr>
+              @endfor
+            </tbody>
+          </table>
+        @endif
+        @template.pager(page = view.networks(), what = "networks")
+      </div>
+    </section>
+    @if(may)
+      @template.act(
+        id = "create",
+        path = "/do/create-network",
+        title = "Create a network for services",
+        command = "muster network create --driver overlay {internal?--internal} {attachable?--attachable}"
+          + " {subnet?--subnet $} {name}",
+        button = "Create",
+        fields = Map.of(),
+        content = @`
+          <label>Name <input name="name" autocomplete="off" required></label>
+          <label>Subnet <input name="subnet" placeholder="the next one that is free" autocomplete="off"></label>
+          <label class="tick">
+            <input type="checkbox" name="internal" value="1"> Containers reach nothing outside of it
+          </label>
+          <label class="tick">
+            <input type="checkbox" name="attachable" value="1"> Containers outside of services may be attached
+          </label>
+        `)
+    @endif
+  `)

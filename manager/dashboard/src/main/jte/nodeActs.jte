@@ -1,20 +1,79 @@
 @import dev.muster.manager.dashboard.view.NodeView
 @param NodeView view
-@template.act(id = "drain", path = "/do/availability", title = view.drain().title(), command = "muster node update --availability drain " + view.reference(), button = view.drain().button(), fields = view.acts().with("availability", "drain"), content = @`
-  <p>${view.drain().summary()}</p>
-  @if(!view.drain().effects().isEmpty())
-  <table><tbody>
-  @for(var effect : view.drain().effects())<tr><td class="one"><i class="m ${effect.mark().css()}"></i>@if(effect.mark().isTrouble())<b>${effect.service()}</b>@else<span>${effect.service()}</span>@endif</td><td class="${effect.mark().isTrouble() ? "" : "soft"}">${effect.what()}</td></tr>@endfor
-  </tbody></table>
-  @endif`)
-@template.act(id = "pause", path = "/do/availability", title = "Give " + view.name() + " no new tasks?", command = "muster node update --availability pause " + view.reference(), button = "Pause", fields = view.acts().with("availability", "pause"), content = @`<p>Its tasks keep running.</p>`)
-@template.act(id = "active", path = "/do/availability", title = "Let " + view.name() + " take tasks?", command = "muster node update --availability active " + view.reference(), button = "Activate", fields = view.acts().with("availability", "active"), content = @`<p>Tasks that run elsewhere stay there.</p>`)
+@template.act(
+  id = "drain",
+  path = "/do/availability",
+  title = view.drain().title(),
+  command = "muster node update --availability drain " + view.reference(),
+  button = view.drain().button(),
+  fields = view.acts().with("availability", "drain"),
+  content = @`
+    <p>${view.drain().summary()}</p>
+    @if(!view.drain().effects().isEmpty())
+      <table>
+        <tbody>
+          @for(var effect : view.drain().effects())
+            <tr>
+              <td class="one">
+                @if(effect.mark().isTrouble())
+                  <i class="m ${effect.mark().css()}"></i><b>${effect.service()}</b>
+                @else
+                  @template.status(mark = effect.mark(), text = effect.service())
+                @endif
+              </td>
+              <td class="${effect.mark().isTrouble() ? "" : "soft"}">${effect.what()}</td>
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+    @endif
+  `)
+@template.act(
+  id = "pause",
+  path = "/do/availability",
+  title = "Give " + view.name() + " no new tasks?",
+  command = "muster node update --availability pause " + view.reference(),
+  button = "Pause",
+  fields = view.acts().with("availability", "pause"),
+  content = @`<p>Its tasks keep running.</p>`)
+@template.act(
+  id = "active",
+  path = "/do/availability",
+  title = "Let " + view.name() + " take tasks?",
+  command = "muster node update --availability active " + view.reference(),
+  button = "Activate",
+  fields = view.acts().with("availability", "active"),
+  content = @`<p>Tasks that run elsewhere stay there.</p>`)
 @if(view.acts().manager())
-@template.act(id = "role", path = "/do/node-role", title = "Make " + view.name() + " a worker?", command = "muster node demote " + view.reference(), button = "Demote", fields = view.acts().with("role", "worker"), content = @`<p>${view.acts().managers()} Its containers run on.</p>`)
+  @template.act(
+    id = "role",
+    path = "/do/node-role",
+    title = "Make " + view.name() + " a worker?",
+    command = "muster node demote " + view.reference(),
+    button = "Demote",
+    fields = view.acts().with("role", "worker"),
+    content = @`<p>${view.acts().managers()} Its containers run on.</p>`)
 @else
-@template.act(id = "role", path = "/do/node-role", title = "Make " + view.name() + " a manager?", command = "muster node promote " + view.reference(), button = "Promote", fields = view.acts().with("role", "manager"), content = @`<p>${view.acts().managers()} It will hold the state of the cluster, with all secrets.</p>`)
+  @template.act(
+    id = "role",
+    path = "/do/node-role",
+    title = "Make " + view.name() + " a manager?",
+    command = "muster node promote " + view.reference(),
+    button = "Promote",
+    fields = view.acts().with("role", "manager"),
+    content = @`<p>${view.acts().managers()} It will hold the state of the cluster, with all secrets.</p>`)
 @endif
-@template.act(id = "remove", path = "/do/remove-node", title = "Remove " + view.name() + " from the cluster?", command = "muster node rm {force?--force} " + view.reference(), button = "Remove", fields = view.acts().fields(), content = @`
-  <p>Its tasks start elsewhere. What is in its volumes stays on its disk. To come back, it has to join again.</p>
-  @if(!view.acts().down())<label class="tick"><input type="checkbox" name="force" value="1"> Remove it although it runs</label>@endif
-  <label>Type its name <input name="name" autocomplete="off" required></label>`)
+@template.act(
+  id = "remove",
+  path = "/do/remove-node",
+  title = "Remove " + view.name() + " from the cluster?",
+  command = "muster node rm {force?--force} " + view.reference(),
+  button = "Remove",
+  fields = view.acts().fields(),
+  content = @`
+    <p>Its tasks start elsewhere. What is in its volumes stays on its disk. To come back, it has to join again.</p>
+    @if(!view.acts().down())
+      <label class="tick"><input type="checkbox" name="force" value="1"> Remove it although it runs</label>
+    @endif
+    @template.confirmation()
+  `)

@@ -1,2 +1,8 @@
 @param String text
-<div class="edit read"><ol>@for(var line : text.stripTrailing().split("\\R", -1))<li>${line}</li>@endfor</ol></div>
+<div class="edit read">
+  <ol>
+    @for(var line : text.stripTrailing().split("\\R", -1))
+      <li>${line}</li>
+    @endfor
+  </ol>
+</div>

@@ -4,51 +4,111 @@
 @param Frame frame
 @param Overview view
 @template.frame(frame = frame, content = @`
-@template.strange(unknown = view.unknown())
-@if(!frame.hasAccounts() && frame.may(UserRole.ADMIN))@template.firstAccount()@endif
-@if(view.isEmpty())@template.first()@endif
-@if(!view.problems().isEmpty())
-<section class="part">
-  <header><h2>Problems</h2><p>longest first</p></header>
-  <ol class="probs">
-  @for(var problem : view.problems())
-    <li>@template.age(age = problem.since())<i class="m ${problem.mark().css()}"></i>
-      <div><h3><a href="${problem.link()}">${problem.name()}</a> ${problem.says()}</h3>
-      <p>${problem.reason()}</p></div>
-      @if(!problem.back().isEmpty() && frame.may(UserRole.RESPONDER))<div class="acts"><button data-ask="back-${problem.back().get("id")}">Roll back…</button></div>@endif</li>
-  @endfor
-  </ol>
-</section>
-@if(frame.may(UserRole.RESPONDER))@for(var problem : view.problems())@if(!problem.back().isEmpty())
-@template.act(id = "back-" + problem.back().get("id"), path = "/do/rollback", title = "Go back to what " + problem.name() + " was before?", command = "muster service rollback " + problem.name(), button = "Roll back", fields = problem.back(), content = @`<p>To ${problem.previous()}.</p>`)
-@endif@endfor@endif
-@endif
-@if(!view.updates().isEmpty())
-<section class="part">
-  <header><h2>Updates</h2></header>
-  <div class="ups">
-  @for(var update : view.updates())
-    <b><a href="/services/${update.service()}">${update.service()}</a> ${update.version()}</b> <span class="one">@for(var slot : update.view().slots())@if(update.view().slots().size() <= 12)<i class="m ${slot.mark().css()}" title="${slot.name()} ${slot.word()}"></i>@endif@endfor</span> <span class="soft">${update.view().progress()}@if(!update.view().risk().isEmpty()). ${update.view().risk()}@endif</span>
-  @endfor
-  </div>
-</section>
-@endif
-@if(view.roll().isPresent() && !view.isEmpty())
-<section class="part">
-  <header><h2>Tasks by node</h2><p>${view.tasks()}. Bars: used, with a tick at what is reserved.</p></header>
-  <div>@template.roll(roll = view.roll().get())</div>
-</section>
-@endif
-@if(view.towers().isPresent())
-<section class="part">
-  <header><h2>Tasks by node</h2><p>${view.tasks()}.</p><p>A column is a node, a dot @if(view.towers().get().tasksInADot() > 1)${view.towers().get().tasksInADot()} of its tasks, a problem always one@elseone of its tasks@endif. Problems stand at the left.</p>
-  @if(!view.groups().isEmpty())<p>By @for(var group : view.groups())<a href="${view.query().with("group", group)}">${group.substring(12)}</a> @endfor</p>@endif
-  <p><b id="lit">${view.towers().get().lit()}</b></p></header>
-  @template.towers(towers = view.towers().get())
-</section>
-@endif
-<section class="part">
-  <header><h2>Managers</h2></header>
-  @if(frame.standing().closed())<p>There is no majority, and no leader. <a href="/health">See which managers answer</a></p>@else<p>${view.managers()} <span class="soft">${view.standing()}</span></p>@endif
-</section>
+  @template.strange(unknown = view.unknown())
+  @if(!frame.hasAccounts() && frame.may(UserRole.ADMIN))
+    @template.firstAccount()
+  @endif
+  @if(view.isEmpty())
+    @template.first()
+  @endif
+  @if(!view.problems().isEmpty())
+    <section class="part">
+      @template.heading(title = "Problems", note = "longest first")
+      <ol class="probs">
+        @for(var problem : view.problems())
+          <li>
+            @template.age(age = problem.since())
+            <i class="m ${problem.mark().css()}"></i>
+            <div>
+              <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.says()}</h3>
+              <p>${problem.reason()}</p>
+            </div>
+            @if(!problem.back().isEmpty() && frame.may(UserRole.RESPONDER))
+              <div class="acts"><button data-ask="back-${problem.back().get("id")}">Roll back…</button></div>
+            @endif
+          </li>
+        @endfor
+      </ol>
+    </section>
+    @if(frame.may(UserRole.RESPONDER))
+      @for(var problem : view.problems())
+        @if(!problem.back().isEmpty())
+          @template.act(
+            id = "back-" + problem.back().get("id"),
+            path = "/do/rollback",
+            title = "Go back to what " + problem.name() + " was before?",
+            command = "muster service rollback " + problem.name(),
+            button = "Roll back",
+            fields = problem.back(),
+            content = @`<p>To ${problem.previous()}.</p>`)
+        @endif
+      @endfor
+    @endif
+  @endif
+  @if(!view.updates().isEmpty())
+    <section class="part">
+      @template.heading(title = "Updates")
+      <div class="ups">
+        @for(var update : view.updates())
+          <b><a href="/services/${update.service()}">${update.service()}</a> ${update.version()}</b>
+          <span class="one">
+            !{var slots = update.view().slots();}
+            @if(slots.size() <= 12)
+              @for(var slot : slots)<i class="m ${slot.mark().css()}" title="${slot.name()} ${slot.word()}"></i>@endfor
+            @endif
+          </span>
+          <span class="soft">
+            ${update.view().progress()}@if(!update.view().risk().isEmpty()). ${update.view().risk()}@endif
+          </span>
+        @endfor
+      </div>
+    </section>
+  @endif
+  @if(view.roll().isPresent() && !view.isEmpty())
+    <section class="part">
+      <header>
+        <h2>Tasks by node</h2>
+        <p>${view.tasks()}. Bars: used, with a tick at what is reserved.</p>
+      </header>
+      <div>
+        @template.roll(roll = view.roll().get())
+      </div>
+    </section>
+  @endif
+  @if(view.towers().isPresent())
+    !{var towers = view.towers().get();}
+    <section class="part">
+      <header>
+        <h2>Tasks by node</h2>
+        <p>${view.tasks()}.</p>
+        <p>
+          A column is a node, a dot
+          @if(towers.tasksInADot() > 1)
+            ${towers.tasksInADot()} of its tasks, a problem always one.
+          @else
+            one of its tasks.
+          @endif
+          Problems stand at the left.
+        </p>
+        @if(!view.groups().isEmpty())
+          <p>
+            By
+            @for(var group : view.groups())
+              <a href="${view.query().with("group", group)}">${group.substring(12)}</a>
+            @endfor
+          </p>
+        @endif
+        <p><b id="lit">${towers.lit()}</b></p>
+      </header>
+      @template.towers(towers = towers)
+    </section>
+  @endif
+  <section class="part">
+    @template.heading(title = "Managers")
+    @if(frame.standing().closed())
+      <p>There is no majority, and no leader. <a href="/health">See which managers answer</a></p>
+    @else
+      <p>${view.managers()} <span class="soft">${view.standing()}</span></p>
+    @endif
+  </section>
 `)

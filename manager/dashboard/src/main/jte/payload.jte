@@ -1,55 +1,123 @@
-@import dev.muster.rpc.UserRole
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.LineDifference.Change
 @import dev.muster.manager.dashboard.view.PayloadView
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param PayloadView view
 !{var may = frame.may(UserRole.OPERATOR);}
-@template.frame(frame = frame, crumb = @`<a href="/${view.word()}s">@if(view.word().equals("secret"))Secrets@elseConfigs@endif</a> / ${view.name()}`, acts = @`
+@template.frame(
+  frame = frame,
+  crumb = @`<a href="/${view.word()}s">@if(view.word().equals("secret"))Secrets@elseConfigs@endif</a> / ${view.name()}`,
+  acts = @`
     <button data-ask="replace" disabled="${!may}">Replace…</button>
     <button data-ask="remove" disabled="${!may || !view.users().isNone()}">Remove…</button>
-    @if(!may)<span class="soft">needs the role operator</span>@elseif(!view.users().isNone())<span class="soft">can be removed when no service uses it</span>@endif
-`, content = @`
-@if(!view.difference().isEmpty())
-<section class="part">
-  <header><h2>Last change</h2><p>to version ${view.versions().getFirst().number()}</p></header>
-  <ol class="well lines">
-  @for(var line : view.difference())
-    <li>@if(line.change() == Change.ADDED)<span>+</span><ins>${line.text()}</ins>@elseif(line.change() == Change.REMOVED)<span>−</span><del>${line.text()}</del>@elseif(line.change() == Change.GAP)<span> </span><span class="soft">…</span>@else<span> </span><span>${line.text()}</span>@endif</li>
-  @endfor
-  </ol>
-</section>
-@endif
-@if(!view.text().isEmpty())
-<section class="part">
-  <header><h2>Content</h2></header>
-  <div class="stack">
-  <pre class="well" tabindex="0" aria-label="Content of ${view.name()}">${view.text()}</pre>
-  @if(view.cut())<p class="soft">There is more: muster config inspect --pretty ${view.name()} shows all of it.</p>@endif
-  </div>
-</section>
-@endif
-<section class="part">
-  <header><h2>Versions</h2><p>Earlier ones stay for services that go back to them.</p></header>
-  <table class="fold">
-    <thead><tr><th>Version</th><th>Services</th><th class="num">Created</th></tr></thead>
-    <tbody>
-    @for(var version : view.versions())
-      <tr><th scope="row">${version.number()}</th><td>@template.usedBy(users = version.users())</td><td class="num" data-l="Created">@template.age(age = version.created()) ago</td></tr>
-    @endfor
-    </tbody>
-  </table>
-</section>
-<section class="part">
-  <header><h2>Definition</h2></header>
-  @template.facts(facts = view.facts())
-</section>
-@if(may)
-@template.act(id = "replace", path = "/do/replace-" + view.word(), title = view.restarts().isEmpty() ? "Replace " + view.name() + "?" : "Replace " + view.name() + " and restart " + (view.restarts().size() == 1 ? view.restarts().getFirst() : view.restarts().size() + " services") + "?", command = "muster " + view.word() + " update " + view.name() + " FILE", button = view.restarts().isEmpty() ? "Replace" : "Replace and restart", fields = view.fields(), content = @`
-  <p>@if(view.restarts().isEmpty())No service uses it, so nothing restarts.@else${String.join(", ", view.restarts())} ${view.restarts().size() == 1 ? "gets new tasks, as its update policy says." : "get new tasks, as their update policies say."}@endif</p>
-  @template.content(text = view.text())`)
-@if(view.users().isNone())
-@template.act(id = "remove", path = "/do/remove-" + view.word(), title = "Remove the " + view.word() + " " + view.name() + "?", command = "muster " + view.word() + " rm " + view.name(), button = "Remove", fields = view.fields(), content = @`<p>No service uses it. What is in it is lost.</p><label>Type its name <input name="name" autocomplete="off" required></label>`)
-@endif
-@endif
-`)
+    @if(!may)
+      <span class="soft">needs the role operator</span>
+    @elseif(!view.users().isNone())
+      <span class="soft">can be removed when no service uses it</span>
+    @endif
+  `,
+  content = @`
+    @if(!view.difference().isEmpty())
+      <section class="part">
+        <header>
+          <h2>Last change</h2>
+          <p>to version ${view.versions().getFirst().number()}</p>
+        </header>
+        <ol class="well lines">
+          @for(var line : view.difference())
+            <li>
+              @if(line.change() == Change.ADDED)
+                <span>+</span>
+                <ins>${line.text()}</ins>
+              @elseif(line.change() == Change.REMOVED)
+                <span>−</span>
+                <del>${line.text()}</del>
+              @elseif(line.change() == Change.GAP)
+                <span> </span>
+                <span class="soft">…</span>
+              @else
+                <span> </span>
+                <span>${line.text()}</span>
+              @endif
+            </li>
+          @endfor
+        </ol>
+      </section>
+    @endif
+    @if(!view.text().isEmpty())
+      <section class="part">
+        @template.heading(title = "Content")
+        <div class="stack">
+          <pre class="well" tabindex="0" aria-label="Content of ${view.name()}">${view.text()}</pre>
+          @if(view.cut())
+            <p class="soft">There is more: muster config inspect --pretty ${view.name()} shows all of it.</p>
+          @endif
+        </div>
+      </section>
+    @endif
+    <section class="part">
+      @template.heading(title = "Versions", note = "Earlier ones stay for services that go back to them.")
+      <table class="fold">
+        <thead>
+          <tr>
+            <th>Version</th>
+            <th>Services</th>
+            <th class="num">Created</th>
+          </tr>
+        </thead>
+        <tbody>
+          @for(var version : view.versions())
+            <tr>
+              <th scope="row">${version.number()}</th>
+              <td>@template.usedBy(users = version.users())</td>
+              <td class="num" data-l="Created">@template.age(age = version.created()) ago</td>
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+    </section>
+    <section class="part">
+      @template.heading(title = "Definition")
+      @template.facts(facts = view.facts())
+    </section>
+    @if(may)
+      @template.act(
+        id = "replace",
+        path = "/do/replace-" + view.word(),
+        title = view.restarts().isEmpty() ? "Replace " + view.name() + "?"
+          : "Replace " + view.name() + " and restart "
+          + (view.restarts().size() == 1 ? view.restarts().getFirst() : view.restarts().size() + " services") + "?",
+        command = "muster " + view.word() + " update " + view.name() + " FILE",
+        button = view.restarts().isEmpty() ? "Replace" : "Replace and restart",
+        fields = view.fields(),
+        content = @`
+          <p>
+            @if(view.restarts().isEmpty())
+              No service uses it, so nothing restarts.
+            @else
+              ${String.join(", ", view.restarts())}
+              @if(view.restarts().size() == 1)
+                gets new tasks, as its update policy says.
+              @else
+                get new tasks, as their update policies say.
+              @endif
+            @endif
+          </p>
+          @template.content(text = view.text())
+        `)
+      @if(view.users().isNone())
+        @template.act(
+          id = "remove",
+          path = "/do/remove-" + view.word(),
+          title = "Remove the " + view.word() + " " + view.name() + "?",
+          command = "muster " + view.word() + " rm " + view.name(),
+          button = "Remove",
+          fields = view.fields(),
+          content = @`
+            <p>No service uses it. What is in it is lost.</p>
+            @template.confirmation()
+          `)
+      @endif
+    @endif
+  `)

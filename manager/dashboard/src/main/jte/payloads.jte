@@ -1,31 +1,76 @@
-@import dev.muster.rpc.UserRole
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.PayloadsView
+@import dev.muster.rpc.UserRole
 @import java.util.Map
 @param Frame frame
 @param PayloadsView view
 !{var may = frame.may(UserRole.OPERATOR);}
-@template.frame(frame = frame, acts = @`<button data-ask="create" disabled="${!may}">Create a ${view.word()}…</button>@if(!may)<span class="soft">needs the role operator</span>@endif`, content = @`
-<section class="part">
-  <header><h2>${view.title()}</h2><p>@if(view.word().equals("secret"))What is in them is never shown.@elseFiles that services get.@endif</p></header>
-  <div class="stack">
-  @template.filter(filter = view.payloads().filter(), what = "name, service")
-  @if(!view.payloads().rows().isEmpty())
-  <table class="fold">
-    <thead><tr><th>Name</th><th>Services</th><th class="num">Version</th><th class="num">Changed</th><th><span class="vh">Action</span></th></tr></thead>
-    <tbody>
-    @for(var row : view.payloads().rows())
-      <tr><th scope="row"><a href="/${view.word()}s/${row.name()}">${row.name()}</a></th><td>@template.usedBy(users = row.users())</td><td class="num" data-l="Version">${row.version()}</td><td class="num" data-l="Changed">@template.age(age = row.changed()) ago</td><td class="num">@if(may)<button class="plain" data-borrow="replace" data-from="/${view.word()}s/${row.name()}">Replace…</button>@if(row.users().isNone())<button class="plain" data-borrow="remove" data-from="/${view.word()}s/${row.name()}">Remove…</button>@endif@endif</td></tr>
-    @endfor
-    </tbody>
-  </table>
-  @endif
-  @template.pager(page = view.payloads(), what = view.word() + "s")
-  </div>
-</section>
-@if(may)
-@template.act(id = "create", path = "/do/create-" + view.word(), title = "Create a " + view.word(), command = "muster " + view.word() + " create {name} FILE", button = "Create", fields = Map.of(), content = @`
-  <label>Name <input name="name" autocomplete="off" required></label>
-  @template.content(text = "")`)
-@endif
-`)
+@template.frame(
+  frame = frame,
+  acts = @`
+    <button data-ask="create" disabled="${!may}">Create a ${view.word()}…</button>
+    @if(!may)
+      <span class="soft">needs the role operator</span>
+    @endif
+  `,
+  content = @`
+    <section class="part">
+      <header>
+        <h2>${view.title()}</h2>
+        <p>
+          @if(view.word().equals("secret"))
+            What is in them is never shown.
+          @else
+            Files that services get.
+          @endif
+        </p>
+      </header>
+      <div class="stack">
+        @template.filter(filter = view.payloads().filter(), what = "name, service")
+        @if(!view.payloads().rows().isEmpty())
+          <table class="fold">
+            <thead>
+              <tr>
+                <th>Name</th>
+                <th>Services</th>
+                <th class="num">Version</th>
+                <th class="num">Changed</th>
+                <th><span class="vh">Action</span></th>
+              </tr>
+            </thead>
+            <tbody>
+              @for(var row : view.payloads().rows())
+                !{var link = "/" + view.word() + "s/" + row.name();}
+                <tr>
+                  <th scope="row"><a href="${link}">${row.name()}</a></th>
+                  <td>@template.usedBy(users = row.users())</td>
+                  <td class="num" data-l="Version">${row.version()}</td>
+                  <td class="num" data-l="Changed">@template.age(age = row.changed()) ago</td>
+                  <td class="num">@if(may)
+                    <button class="plain" data-borrow="replace" data-from="${link}">Replace…</button><%--
+                    --%>@if(row.users().isNone())<%--
+                      --%><button class="plain" data-borrow="remove" data-from="${link}">Remove…</button>
+                    @endif
+                  @endif</td>
+                </tr>
+              @endfor
+            </tbody>
+          </table>
+        @endif
+        @template.pager(page = view.payloads(), what = view.word() + "s")
+      </div>
+    </section>
+    @if(may)
+      @template.act(
+        id = "create",
+        path = "/do/create-" + view.word(),
+        title = "Create a " + view.word(),
+        command = "muster " + view.word() + " create {name} FILE",
+        button = "Create",
+        fields = Map.of(),
+        content = @`
+          <label>Name <input name="name" autocomplete="off" required></label>
+          @template.content(text = "")
+        `)
+    @endif
+  `)

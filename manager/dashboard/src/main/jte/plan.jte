@@ -1,22 +1,62 @@
 @import dev.muster.manager.dashboard.view.PlanView
 @param PlanView plan
 <section class="part" data-mark="${plan.mark().css()}" data-say="${plan.sentence()}">
-  <header><h2>Changes</h2></header>
+  @template.heading(title = "Changes")
   <div class="stack">
-  <p class="vh">${plan.sentence()}</p>
-  @for(var variable : plan.lost())<div class="diag" data-lost="${variable.name()}"><i class="m warn"></i><p><b>${variable.name()} ${variable.certain() ? "had" : "may have had"} a value in the last deploy.</b> Values are not kept: enter it again below.<br>
-  <label class="tick"><input type="checkbox" name="unset.${variable.name()}" value="1" checked="${variable.accepted()}"> Deploy without a value for ${variable.name()}</label></p></div>@endfor
-  @if(!plan.previewed().isEmpty())<div class="acts"><button class="main" name="previewed" value="${plan.previewed()}">Deploy</button></div>@endif
-  @if(!plan.notes().isEmpty())<ol class="well">@for(var note : plan.notes())<li data-line="${note.line() > 0 ? Integer.toString(note.line()) : null}" data-file="${note.file()}" data-short="${note.what()}">${note.text()}</li>@endfor</ol>@endif
-  @if(!plan.changes().isEmpty())
-  <table class="fold plan">
-    <thead><tr><th>Object</th><th class="num">Restarts</th><th>What changes</th></tr></thead>
-    <tbody>
-    @for(var change : plan.changes())
-      <tr><th scope="row">${change.name()} <span class="soft">${change.kind().equals("service") ? "" : change.kind()}</span></th><td class="num" data-l="Restarts">${change.restarts()}</td><td class="wide">@if(change.fields().isEmpty())${change.does()}@else@template.differences(fields = change.fields())@endif</td></tr>
+    <p class="vh">${plan.sentence()}</p>
+    @for(var variable : plan.lost())
+      <div class="diag" data-lost="${variable.name()}">
+        <i class="m warn"></i>
+        <p>
+          <b>${variable.name()} ${variable.certain() ? "had" : "may have had"} a value in the last deploy.</b> Values
+          are not kept: enter it again below.<br>
+          <label class="tick">
+            <input type="checkbox" name="unset.${variable.name()}" value="1" checked="${variable.accepted()}"> Deploy
+            without a value for ${variable.name()}
+          </label>
+        </p>
+      </div>
     @endfor
-    </tbody>
-  </table>
-  @endif
+    @if(!plan.previewed().isEmpty())
+      <div class="acts"><button class="main" name="previewed" value="${plan.previewed()}">Deploy</button></div>
+    @endif
+    @if(!plan.notes().isEmpty())
+      <ol class="well">
+        @for(var note : plan.notes())
+          <li data-line="${note.line() > 0 ? Integer.toString(note.line()) : null}" data-file="${note.file()}"
+              data-short="${note.what()}">
+            ${note.text()}
+          </li>
+        @endfor
+      </ol>
+    @endif
+    @if(!plan.changes().isEmpty())
+      <table class="fold plan">
+        <thead>
+          <tr>
+            <th>Object</th>
+            <th class="num">Restarts</th>
+            <th>What changes</th>
+          </tr>
+        </thead>
+        <tbody>
+          @for(var change : plan.changes())
+            <tr>
+              <th scope="row">
+                ${change.name()} <span class="soft">${change.kind().equals("service") ? "" : change.kind()}</span>
+              </th>
+              <td class="num" data-l="Restarts">${change.restarts()}</td>
+              @if(change.fields().isEmpty())
+                <td class="wide">${change.does()}</td>
+              @else
+                <td class="wide">
+                  @template.differences(fields = change.fields())
+                </td>
+              @endif
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+    @endif
   </div>
 </section>

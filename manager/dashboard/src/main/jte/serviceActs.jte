@@ -2,12 +2,27 @@
 @param ServiceView view
 @param boolean may
 @param boolean mayChange
-@if(!view.previous().isEmpty())<button id="ask-back" class="${view.health().mark().isTrouble() ? "main" : null}" data-ask="back" disabled="${!may}">Roll back to ${view.previous()}…</button>@endif
-@if(view.update().isPresent() && view.update().get().paused())<button id="ask-resume" data-ask="resume" disabled="${!may}">Go on with the ${view.update().get().noun()}…</button>@endif
-@if(view.update().isPresent() && !view.update().get().paused())<form id="pause" data-path="/do/pause">@for(var field : view.fields().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor<button title="muster service pause ${view.health().name()}" disabled="${!may}">Pause the ${view.update().get().noun()}</button></form>@endif
-@if(view.definition().replicas() >= 0)<button id="ask-scale" data-ask="scale" disabled="${!may}">Scale…</button>@endif
+@if(!view.previous().isEmpty())
+  <button id="ask-back" class="${view.health().mark().isTrouble() ? "main" : null}" data-ask="back"
+          disabled="${!may}">Roll back to ${view.previous()}…</button>
+@endif
+@if(view.update().isPresent() && view.update().get().paused())
+  <button id="ask-resume" data-ask="resume" disabled="${!may}">Go on with the ${view.update().get().noun()}…</button>
+@endif
+@if(view.update().isPresent() && !view.update().get().paused())
+  <form id="pause" data-path="/do/pause">
+    @template.fields(fields = view.fields())
+    <button title="muster service pause ${view.health().name()}"
+            disabled="${!may}">Pause the ${view.update().get().noun()}</button>
+  </form>
+@endif
+@if(view.definition().replicas() >= 0)
+  <button id="ask-scale" data-ask="scale" disabled="${!may}">Scale…</button>
+@endif
 <button id="ask-restart" data-ask="restart" disabled="${!may}">Restart…</button>
 <button id="ask-change" data-ask="change" disabled="${!mayChange}">Change…</button>
 <a class="btn" href="/logs?service=${view.health().name()}">Logs</a>
 <button id="ask-remove" data-ask="remove" disabled="${!mayChange}">Remove…</button>
-@if(!mayChange)<span class="soft">${may ? "changing and removing need the role operator" : "needs the role operator"}</span>@endif
+@if(!mayChange)
+  <span class="soft">${may ? "changing and removing need the role operator" : "needs the role operator"}</span>
+@endif

@@ -6,34 +6,133 @@
 @param ServicesView view
 !{var may = frame.may(UserRole.RESPONDER);}
 @template.frame(frame = frame, content = @`
-<section class="part">
-  <header><h2>Services</h2><p>problems first</p></header>
-  <div class="stack">
-  <form class="bar-f" role="search" data-query data-live>
-    <input type="search" id="filter" name="q" value="${view.query().text("q")}" placeholder="name, image, reason" aria-label="Filter"> <kbd>/</kbd>
-    <select name="state" aria-label="State"><option value="">in any state</option>@for(var state : ServicesView.STATES.entrySet())<option value="${state.getKey()}" selected="${state.getKey().equals(view.query().text("state"))}">that ${state.getValue()}</option>@endfor</select>
-    <select name="stack" aria-label="Stack"><option value="">of any stack</option>@for(var stack : view.stacks())<option value="${stack}" selected="${stack.equals(view.query().text("stack"))}">of ${stack}</option>@endfor</select>
-    <input name="node" id="f-node" value="${view.query().text("node")}" placeholder="on node" aria-label="Node" size="9">
-    <input name="label" id="f-label" value="${view.query().text("label")}" placeholder="with label" aria-label="Label" size="12">
-  </form>
-  @template.strange(unknown = view.unknown())
-  @if(!view.services().rows().isEmpty())
-  <table class="fold">
-    <thead><tr><th><span class="vh">Marked</span></th><th><a href="${view.query().with("sort", "name")}">Name</a></th><th>State</th><th class="num">Run</th><th class="num"><a href="${view.query().with("sort", "-failures")}" title="in the last hour">Failures</a></th><th>Stack</th><th>Image</th><th>Ports</th><td></td></tr></thead>
-    <tbody>
-    @for(var row : view.services().rows())
-      <tr id="s-${row.health().id()}" data-service="${row.fields().get("id")}:${row.fields().get("version")}"><td><input type="checkbox" data-keep data-mark id="m-${row.health().id()}" value="${row.fields().get("id")}:${row.fields().get("version")}" data-name="${row.health().name()}" aria-label="Mark ${row.health().name()}" disabled="${!may}"></td><th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th><td class="wide"><i class="m ${row.health().mark().css()}"></i><span>@if(row.health().mark().isTrouble())${row.health().reason()}@elseif(row.health().updating())${row.health().status()}: ${row.progress()}@else${row.status()}@endif</span></td><td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td><td class="num" data-l="Failures" title="${row.failures().reason()}">@if(row.failures().count() > 0)${row.failures().count()}<span class="soft why">${row.failures().reason()}</span>@endif</td><td class="less">@if(!row.stack().isEmpty())<a href="/stacks/${row.stack()}">${row.stack()}</a>@endif</td><td class="mono less" title="${row.reference()}">${row.image()}</td><td class="less">${row.ports()}</td><td class="one num">@if(row.replicas() >= 0)<button class="plain" data-ask="scale-one" data-set-id="${row.fields().get("id")}" data-set-version="${row.fields().get("version")}" data-set-replicas="${row.replicas()}" data-say-name="${row.health().name()}" disabled="${!may}">Scale…</button>@endif <a class="less" href="/logs?service=${row.health().name()}">Logs</a></td></tr>
-    @endfor
-    </tbody>
-  </table>
-  <div class="acts"><button data-ask="restart-marked" data-marked disabled>Restart marked…</button>@if(!may || frame.may(UserRole.OPERATOR))<button data-ask="remove-marked" data-marked disabled>Remove marked…</button>@endif@if(!may)<span class="soft">needs the role operator</span>@endif</div>
+  <section class="part">
+    @template.heading(title = "Services", note = "problems first")
+    <div class="stack">
+      <form class="bar-f" role="search" data-query data-live>
+        <input type="search" id="filter" name="q" value="${view.query().text("q")}" placeholder="name, image, reason"
+               aria-label="Filter">
+        <kbd>/</kbd>
+        <select name="state" aria-label="State">
+          <option value="">in any state</option>
+          @for(var state : ServicesView.STATES.entrySet())
+            <option value="${state.getKey()}"
+                    selected="${state.getKey().equals(view.query().text("state"))}">that ${state.getValue()}</option>
+          @endfor
+        </select>
+        <select name="stack" aria-label="Stack">
+          <option value="">of any stack</option>
+          @for(var stack : view.stacks())
+            <option value="${stack}" selected="${stack.equals(view.query().text("stack"))}">of ${stack}</option>
+          @endfor
+        </select>
+        <input name="node" id="f-node" value="${view.query().text("node")}" placeholder="on node" aria-label="Node"
+               size="9">
+        <input name="label" id="f-label" value="${view.query().text("label")}" placeholder="with label"
+               aria-label="Label" size="12">
+      </form>
+      @template.strange(unknown = view.unknown())
+      @if(!view.services().rows().isEmpty())
+        <table class="fold">
+          <thead>
+            <tr>
+              <th><span class="vh">Marked</span></th>
+              <th><a href="${view.query().with("sort", "name")}">Name</a></th>
+              <th>State</th>
+              <th class="num">Run</th>
+              <th class="num">
+                <a href="${view.query().with("sort", "-failures")}" title="in the last hour">Failures</a>
+              </th>
+              <th>Stack</th>
+              <th>Image</th>
+              <th>Ports</th>
+              <td></td>
+            </tr>
+          </thead>
+          <tbody>
+            @for(var row : view.services().rows())
+              <tr id="s-${row.health().id()}" data-service="${row.fields().get("id")}:${row.fields().get("version")}">
+                <td>
+                  <input type="checkbox" data-keep data-mark id="m-${row.health().id()}"
+                         value="${row.fields().get("id")}:${row.fields().get("version")}"
+                         data-name="${row.health().name()}" aria-label="Mark ${row.health().name()}" disabled="${!may}">
+                </td>
+                <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
+                <td class="wide">@template.serviceStatus(row = row)</td>
+                <td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td>
+                <td class="num" data-l="Failures" title="${row.failures().reason()}">@if(row.failures().count() > 0)
+                  ${row.failures().count()}<span class="soft why">${row.failures().reason()}</span>
+                @endif</td>
+                <td class="less">@if(!row.stack().isEmpty())
+                  <a href="/stacks/${row.stack()}">${row.stack()}</a>
+                @endif</td>
+                <td class="mono less" title="${row.reference()}">${row.image()}</td>
+                <td class="less">${row.ports()}</td>
+                <td class="one num">
+                  @if(row.replicas() >= 0)
+                    <button class="plain" data-ask="scale-one" data-set-id="${row.fields().get("id")}"
+                            data-set-version="${row.fields().get("version")}" data-set-replicas="${row.replicas()}"
+                            data-say-name="${row.health().name()}" disabled="${!may}">
+                      Scale…
+                    </button>
+                  @endif
+                  <a class="less" href="/logs?service=${row.health().name()}">Logs</a>
+                </td>
+              </tr>
+            @endfor
+          </tbody>
+        </table>
+        <div class="acts">
+          <button data-ask="restart-marked" data-marked disabled>Restart marked…</button>
+          @if(!may || frame.may(UserRole.OPERATOR))
+            <button data-ask="remove-marked" data-marked disabled>Remove marked…</button>
+          @endif
+          @if(!may)
+            <span class="soft">needs the role operator</span>
+          @endif
+        </div>
+      @endif
+      @template.pager(page = view.services(), what = "services", query = view.query())
+    </div>
+  </section>
+  @if(may)
+    @template.act(
+      id = "scale-one",
+      path = "/do/scale",
+      title = "How many tasks is it to have?",
+      command = "muster service scale {name}={replicas}",
+      button = "Scale",
+      fields = Map.of(),
+      content = @`
+        <input type="hidden" name="id">
+        <input type="hidden" name="version">
+        <input type="hidden" name="name">
+        <p data-said="name"></p>
+        @template.replicas()
+      `)
+    @template.act(
+      id = "restart-marked",
+      path = "/do/restart-services",
+      title = "Replace all tasks of these services?",
+      command = "muster service update --force NAME",
+      button = "Restart",
+      fields = Map.of(),
+      content = @`
+        <input type="hidden" name="services">
+        <p data-said="marked"></p>
+      `)
+    @template.act(
+      id = "remove-marked",
+      path = "/do/remove-services",
+      title = "Remove these services and stop their tasks?",
+      command = "muster service rm NAME",
+      button = "Remove",
+      fields = Map.of(),
+      content = @`
+        <input type="hidden" name="services">
+        <p data-said="marked"></p>
+        <p>Their volumes stay.</p>
+        <label>Type <b data-said="count"></b> <input name="name" autocomplete="off" required></label>
+      `)
   @endif
-  @template.pager(page = view.services(), what = "services", query = view.query())
-  </div>
-</section>
-@if(may)
-@template.act(id = "scale-one", path = "/do/scale", title = "How many tasks is it to have?", command = "muster service scale {name}={replicas}", button = "Scale", fields = Map.of(), content = @`<input type="hidden" name="id"><input type="hidden" name="version"><input type="hidden" name="name"><p data-said="name"></p>@template.replicas()`)
-@template.act(id = "restart-marked", path = "/do/restart-services", title = "Replace all tasks of these services?", command = "muster service update --force NAME", button = "Restart", fields = Map.of(), content = @`<input type="hidden" name="services"><p data-said="marked"></p>`)
-@template.act(id = "remove-marked", path = "/do/remove-services", title = "Remove these services and stop their tasks?", command = "muster service rm NAME", button = "Remove", fields = Map.of(), content = @`<input type="hidden" name="services"><p data-said="marked"></p><p>Their volumes stay.</p><label>Type <b data-said="count"></b> <input name="name" autocomplete="off" required></label>`)
-@endif
 `)

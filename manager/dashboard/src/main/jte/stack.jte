@@ -4,42 +4,120 @@
 @param Frame frame
 @param StackView view
 !{var may = frame.may(UserRole.OPERATOR);}
-@template.frame(frame = frame, crumb = @`<a href="/stacks">stacks</a> / ${view.name()}`, acts = @`<a class="btn" href="/stacks/${view.name()}/deploy">Change and deploy…</a><button data-ask="remove" disabled="${!may}">Remove…</button>@if(!may)<span class="soft">needs the role operator</span>@endif`, content = @`
-@if(!view.services().isEmpty())
-<section class="part">
-  <header><h2>Services</h2><p>trouble first</p></header>
-  <table class="fold">
-    <thead><tr><th>Name</th><th>State</th><th class="num">Run</th><th>Image</th><th>Ports</th></tr></thead>
-    <tbody>
-    @for(var row : view.services())
-      <tr><th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th><td class="wide"><i class="m ${row.health().mark().css()}"></i><span>@if(row.health().mark().isTrouble())${row.health().reason()}@elseif(row.health().updating())${row.health().status()}: ${row.progress()}@else${row.status()}@endif</span></td><td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td><td class="mono less">${row.image()}</td><td class="less">${row.ports()}</td></tr>
-    @endfor
-    </tbody>
-  </table>
-</section>
-@endif
-@if(!view.others().isEmpty())
-<section class="part">
-  <header><h2>What they use</h2></header>
-  <dl class="diff">@for(var thing : view.others())<dt>${thing.kind()}</dt><dd>${thing.name()} <span class="soft">${thing.says()}</span></dd>@endfor</dl>
-</section>
-@endif
-<section class="part">
-  <header><h2>Stack file</h2>@if(view.deployed().isPresent())<p>deployed at ${view.deployed().get().at().clock()}@if(!view.deployed().get().by().isEmpty()) by ${view.deployed().get().by()}@endif</p>@endif</header>
-  <div class="stack">
-  @if(!view.changed().isEmpty())<div class="diag"><i class="m warn"></i><p><b>Changed by hand since: ${String.join(", ", view.changed())}.</b><br><span class="soft">The next deploy sets that back.</span></p></div>@endif
-  @if(view.deployed().isEmpty())<p class="soft">It was deployed before the cluster kept stack files. The next deploy brings its file here.</p>
-  @elseif(!may)<p class="soft">It can have values of environment variables in it: the role operator may read it.</p>
-  @elseif(view.deployed().get().files().isEmpty())<p class="soft">The last deploy did not bring its file.</p>@endif
-  @if(view.deployed().isPresent())@for(var file : view.deployed().get().files())
-    <h3>${file.getName()}</h3>
-    @if(file.getLeftOut().isEmpty())@template.numbered(text = file.getText())@else<p class="soft">Not kept, as ${file.getLeftOut()}.</p>@endif
-  @endfor@endif
-  </div>
-</section>
-@if(may)
-@template.act(id = "remove", path = "/do/remove-stack", title = "Remove " + view.name() + "?", command = "muster stack rm " + view.name(), button = "Remove", fields = view.fields(), content = @`<p>${view.goes()}</p>
-  <table><tbody>@for(var row : view.services())<tr><td class="one"><i class="m ${row.health().running() > 0 ? "bad" : "off"}"></i><b>${row.health().name()}</b></td><td class="soft">${row.health().running()} tasks stop</td></tr>@endfor</tbody></table>
-  <label>Type its name <input name="name" autocomplete="off" required></label>`)
-@endif
-`)
+@template.frame(
+  frame = frame,
+  crumb = @`<a href="/stacks">stacks</a> / ${view.name()}`,
+  acts = @`
+    <a class="btn" href="/stacks/${view.name()}/deploy">Change and deploy…</a>
+    <button data-ask="remove" disabled="${!may}">Remove…</button>
+    @if(!may)
+      <span class="soft">needs the role operator</span>
+    @endif
+  `,
+  content = @`
+    @if(!view.services().isEmpty())
+      <section class="part">
+        @template.heading(title = "Services", note = "trouble first")
+        <table class="fold">
+          <thead>
+            <tr>
+              <th>Name</th>
+              <th>State</th>
+              <th class="num">Run</th>
+              <th>Image</th>
+              <th>Ports</th>
+            </tr>
+          </thead>
+          <tbody>
+            @for(var row : view.services())
+              <tr>
+                <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
+                <td class="wide">@template.serviceStatus(row = row)</td>
+                <td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td>
+                <td class="mono less">${row.image()}</td>
+                <td class="less">${row.ports()}</td>
+              </tr>
+            @endfor
+          </tbody>
+        </table>
+      </section>
+    @endif
+    @if(!view.others().isEmpty())
+      <section class="part">
+        @template.heading(title = "What they use")
+        <dl class="diff">
+          @for(var thing : view.others())
+            <dt>${thing.kind()}</dt>
+            <dd>${thing.name()} <span class="soft">${thing.says()}</span></dd>
+          @endfor
+        </dl>
+      </section>
+    @endif
+    <section class="part">
+      <header>
+        <h2>Stack file</h2>
+        @if(view.deployed().isPresent())
+          <p>
+            deployed at ${view.deployed().get().at().clock()}
+            @if(!view.deployed().get().by().isEmpty())
+              by ${view.deployed().get().by()}
+            @endif
+          </p>
+        @endif
+      </header>
+      <div class="stack">
+        @if(!view.changed().isEmpty())
+          <div class="diag">
+            <i class="m warn"></i>
+            <p>
+              <b>Changed by hand since: ${String.join(", ", view.changed())}.</b>
+              <br>
+              <span class="soft">The next deploy sets that back.</span>
+            </p>
+          </div>
+        @endif
+        @if(view.deployed().isEmpty())
+          <p class="soft">It was deployed before the cluster kept stack files. The next deploy brings its file here.</p>
+        @elseif(!may)
+          <p class="soft">It can have values of environment variables in it: the role operator may read it.</p>
+        @elseif(view.deployed().get().files().isEmpty())
+          <p class="soft">The last deploy did not bring its file.</p>
+        @endif
+        @if(view.deployed().isPresent())
+          @for(var file : view.deployed().get().files())
+            <h3>${file.getName()}</h3>
+            @if(file.getLeftOut().isEmpty())
+              @template.numbered(text = file.getText())
+            @else
+              <p class="soft">Not kept, as ${file.getLeftOut()}.</p>
+            @endif
+          @endfor
+        @endif
+      </div>
+    </section>
+    @if(may)
+      @template.act(
+        id = "remove",
+        path = "/do/remove-stack",
+        title = "Remove " + view.name() + "?",
+        command = "muster stack rm " + view.name(),
+        button = "Remove",
+        fields = view.fields(),
+        content = @`
+          <p>${view.goes()}</p>
+          <table>
+            <tbody>
+              @for(var row : view.services())
+                <tr>
+                  <td class="one">
+                    <i class="m ${row.health().running() > 0 ? "bad" : "off"}"></i><b>${row.health().name()}</b>
+                  </td>
+                  <td class="soft">${row.health().running()} tasks stop</td>
+                </tr>
+              @endfor
+            </tbody>
+          </table>
+          @template.confirmation()
+        `)
+    @endif
+  `)

@@ -2,22 +2,44 @@
 @import dev.muster.manager.dashboard.view.StacksView
 @param Frame frame
 @param StacksView view
-@template.frame(frame = frame, acts = @`<a class="btn" href="/deploy">Deploy a stack file…</a>`, content = @`
-<section class="part">
-  <header><h2>Stacks</h2><p>trouble first</p></header>
-  <div class="stack">
-  @template.filter(filter = view.stacks().filter(), what = "name")
-  @if(!view.stacks().rows().isEmpty())
-  <table class="fold">
-    <thead><tr><th>Name</th><th>State</th><th class="num">Services</th><th class="num">Run</th><th>Deployed</th></tr></thead>
-    <tbody>
-    @for(var row : view.stacks().rows())
-      <tr><th scope="row"><a href="/stacks/${row.name()}">${row.name()}</a></th><td class="wide"><i class="m ${row.mark().css()}"></i><span>${row.says()}</span></td><td class="num" data-l="Services">${row.services()}</td><td class="num" data-l="Run">${row.running()} / ${row.desired()}</td><td data-l="Deployed">@if(row.deployed().isPresent())<time datetime="${row.deployed().get().exact()}">${row.deployed().get().clock()}</time>@if(!row.by().isEmpty()) <span class="soft">by ${row.by()}</span>@endif@endif</td></tr>
-    @endfor
-    </tbody>
-  </table>
-  @endif
-  @template.pager(page = view.stacks(), what = "stacks")
-  </div>
-</section>
-`)
+@template.frame(
+  frame = frame,
+  acts = @`<a class="btn" href="/deploy">Deploy a stack file…</a>`,
+  content = @`
+    <section class="part">
+      @template.heading(title = "Stacks", note = "trouble first")
+      <div class="stack">
+        @template.filter(filter = view.stacks().filter(), what = "name")
+        @if(!view.stacks().rows().isEmpty())
+          <table class="fold">
+            <thead>
+              <tr>
+                <th>Name</th>
+                <th>State</th>
+                <th class="num">Services</th>
+                <th class="num">Run</th>
+                <th>Deployed</th>
+              </tr>
+            </thead>
+            <tbody>
+              @for(var row : view.stacks().rows())
+                <tr>
+                  <th scope="row"><a href="/stacks/${row.name()}">${row.name()}</a></th>
+                  <td class="wide">@template.status(mark = row.mark(), text = row.says())</td>
+                  <td class="num" data-l="Services">${row.services()}</td>
+                  <td class="num" data-l="Run">${row.running()} / ${row.desired()}</td>
+                  <td data-l="Deployed">@if(row.deployed().isPresent())
+                    @template.clock(time = row.deployed().get())
+                    @if(!row.by().isEmpty())
+                      <span class="soft">by ${row.by()}</span>
+                    @endif
+                  @endif</td>
+                </tr>
+              @endfor
+            </tbody>
+          </table>
+        @endif
+        @template.pager(page = view.stacks(), what = "stacks")
+      </div>
+    </section>
+  `)

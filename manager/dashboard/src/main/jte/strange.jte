@@ -1,3 +1,5 @@
 @import java.util.List
 @param List<String> unknown
-@if(!unknown.isEmpty())<p class="soft">This page does not know ${String.join(", ", unknown)} in its address.</p>@endif
+@if(!unknown.isEmpty())
+  <p class="soft">This page does not know ${String.join(", ", unknown)} in its address.</p>
+@endif

@@ -1,3 +1,7 @@
 @import dev.muster.manager.dashboard.view.Meter
 @param Meter meter
-@if(meter.known())<svg class="bar" aria-hidden="true"><rect class="t" width="100%" height="4"/><rect width="${meter.used()}%" height="4"/>@if(meter.reserved() > 0)<rect class="r" x="${meter.reserved()}%" y="-2" width="1.5" height="8"/>@endif</svg><b>${meter.used()} %</b>@else<span title="not known">–</span>@endif
+@if(meter.known())
+  <svg class="bar" aria-hidden="true">@template.bar(meter = meter)</svg><b>${meter.used()} %</b>
+@else
+  <span title="not known">–</span>
+@endif

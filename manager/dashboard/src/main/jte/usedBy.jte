@@ -1,3 +1,15 @@
 @import dev.muster.manager.dashboard.view.UsedBy
 @param UsedBy users
-@if(users.isNone())<i class="m off"></i><span class="soft">not used</span>@else<span>@for(int i = 0; i < users.services().size(); i++)@if(i > 0), @endif<a href="/services/${users.services().get(i)}">${users.services().get(i)}</a>@endfor@if(users.more() > 0) <span class="soft">and ${users.more()} more</span>@endif</span>@endif
+@if(users.isNone())
+  <i class="m off"></i><span class="soft">not used</span>
+@else
+  <span>
+    @for(int i = 0; i < users.services().size(); i++)
+      !{var name = users.services().get(i);}
+      <a href="/services/${name}">${name}</a>${i + 1 < users.services().size() ? "," : ""}
+    @endfor
+    @if(users.more() > 0)
+      <span class="soft">and ${users.more()} more</span>
+    @endif
+  </span>
+@endif

@@ -2,23 +2,66 @@
 @import dev.muster.manager.dashboard.view.UserView
 @param Frame frame
 @param UserView view
-@template.frame(frame = frame, crumb = @`<a href="/users">Users</a> / ${view.user().name()}`, acts = @`
+@template.frame(
+  frame = frame,
+  crumb = @`<a href="/users">Users</a> / ${view.user().name()}`,
+  acts = @`
     <button data-ask="role">Change role…</button>
     <button data-ask="link">New password…</button>
     <button data-ask="sign-out">Sign out everywhere…</button>
     <button data-ask="remove">Remove…</button>
-`, content = @`
-<section class="part">
-  <header><h2>Changes</h2><p>by ${view.user().name()}, newest first</p></header>
-  <div class="stack">
-  @if(view.done().isEmpty())<p class="soft">There are none yet.</p>@else
-  @template.entries(entries = view.done())
-  <p><a href="/audit?actor=${view.user().name()}">All of it</a></p>
-  @endif
-  </div>
-</section>
-@template.act(id = "role", path = "/do/user-role", title = "Which role is " + view.user().name() + " to have?", command = "muster user role " + view.user().name() + " {role}", button = "Change", fields = view.fields(), content = @`<p>Another role signs ${view.user().name()} out everywhere.</p>@template.roles(role = view.user().role())`)
-@template.act(id = "link", path = "/do/invite", title = "Have " + view.user().name() + " choose a new password?", command = "muster user passwd " + view.user().name(), button = "Make a link", fields = view.fields(), content = @`<p>You get a link that works once within a day. Until it is used, the old password works.</p>`)
-@template.act(id = "sign-out", path = "/do/sign-out", title = "Sign " + view.user().name() + " out everywhere?", command = "muster user logout " + view.user().name(), button = "Sign out", fields = view.fields(), content = @`<p>Shells and logs that are open end.</p>`)
-@template.act(id = "remove", path = "/do/remove-user", title = "Remove the account of " + view.user().name() + "?", command = "muster user rm " + view.user().name(), button = "Remove", fields = view.fields(), content = @`<p>The actions of ${view.user().name()} stay in the audit.</p><label>Type the name <input name="name" autocomplete="off" required></label>`)
-`)
+  `,
+  content = @`
+    <section class="part">
+      <header>
+        <h2>Changes</h2>
+        <p>by ${view.user().name()}, newest first</p>
+      </header>
+      <div class="stack">
+        @if(view.done().isEmpty())
+          <p class="soft">There are none yet.</p>
+        @else
+          @template.entries(entries = view.done())
+          <p><a href="/audit?actor=${view.user().name()}">All of it</a></p>
+        @endif
+      </div>
+    </section>
+    @template.act(
+      id = "role",
+      path = "/do/user-role",
+      title = "Which role is " + view.user().name() + " to have?",
+      command = "muster user role " + view.user().name() + " {role}",
+      button = "Change",
+      fields = view.fields(),
+      content = @`
+        <p>Another role signs ${view.user().name()} out everywhere.</p>
+        @template.roles(role = view.user().role())
+      `)
+    @template.act(
+      id = "link",
+      path = "/do/invite",
+      title = "Have " + view.user().name() + " choose a new password?",
+      command = "muster user passwd " + view.user().name(),
+      button = "Make a link",
+      fields = view.fields(),
+      content = @`<p>You get a link that works once within a day. Until it is used, the old password works.</p>`)
+    @template.act(
+      id = "sign-out",
+      path = "/do/sign-out",
+      title = "Sign " + view.user().name() + " out everywhere?",
+      command = "muster user logout " + view.user().name(),
+      button = "Sign out",
+      fields = view.fields(),
+      content = @`<p>Shells and logs that are open end.</p>`)
+    @template.act(
+      id = "remove",
+      path = "/do/remove-user",
+      title = "Remove the account of " + view.user().name() + "?",
+      command = "muster user rm " + view.user().name(),
+      button = "Remove",
+      fields = view.fields(),
+      content = @`
+        <p>The actions of ${view.user().name()} stay in the audit.</p>
+        @template.confirmation(label = "Type the name")
+      `)
+  `)

@@ -3,41 +3,100 @@
 @import java.util.Map
 @param Frame frame
 @param UsersView view
-@template.frame(frame = frame, acts = @`<button data-ask="add">Add somebody…</button><a class="btn" href="/audit">Audit</a>`, content = @`
-<section class="part">
-  <header><h2>People</h2></header>
-  <div class="stack">
-  @if(!view.users().rows().isEmpty())
-  @template.filter(filter = view.users().filter(), what = "name, role")
-  <table class="fold">
-    <thead><tr><th>Name</th><th>Role</th><th class="num">Last login</th><th class="num">Account since</th><th><span class="vh">Action</span></th></tr></thead>
-    <tbody>
-    @for(var row : view.users().rows())
-      <tr><th scope="row"><a href="/users/${row.name()}">${row.name()}</a></th><td>${row.role()}</td><td class="num" data-l="Last login">@if(row.lastLogin().isPresent())@template.age(age = row.lastLogin().get()) ago@else<span class="soft">never</span>@endif</td><td class="num" data-l="Account since">${row.created().moment()}</td><td class="num"><button class="plain" data-borrow="role" data-from="/users/${row.name()}">Change role…</button></td></tr>
-    @endfor
-    </tbody>
-  </table>
-  @endif
-  @template.pager(page = view.users(), what = "people")
-  </div>
-</section>
-<section class="part">
-  <header><h2>Links</h2></header>
-  <div class="acts"><p>A link from <code>muster dashboard</code> signs in as root, an admin without an account. <a href="/audit?actor=root&amp;action=Login">Logins by link</a></p><button data-ask="end-links">Sign out root…</button></div>
-</section>
-@template.act(id = "end-links", path = "/do/sign-out", title = "End all sessions that began with a link?", command = "muster user logout root", button = "Sign out", fields = Map.of("user", "root"), content = @`<p>If you came in by a link, your session ends too.</p>`)
-<section class="part">
-  <header><h2>Roles</h2></header>
-  <dl class="diff">
-    <dt>viewer</dt><dd>sees everything but values of environment variables and passwords in mount options, and reads logs</dd>
-    <dt>responder</dt><dd>also scales, restarts and rolls back services, and pauses their updates</dd>
-    <dt>operator</dt><dd>also changes services, stacks, networks, secrets and configs, and opens shells. An operator can mount any directory of a host, and so become root on the nodes, and admin through a manager's socket.</dd>
-    <dt>admin</dt><dd>also changes nodes, the cluster, and who may do what</dd>
-  </dl>
-</section>
-@template.act(id = "add", path = "/do/add-user", title = "Give somebody an account", command = "muster user add --role {role} {user}", button = "Add", fields = Map.of(), content = @`
-  <label>Name <input name="user" autocomplete="off" required></label>
-  @template.roles(role = "viewer")
-  <label>Password <input name="password" type="password" autocomplete="new-password" placeholder="empty: make a link instead"></label>
-  <p class="soft">With a link, which works once within a day, people choose their password themselves.</p>`)
-`)
+@template.frame(
+  frame = frame,
+  acts = @`
+    <button data-ask="add">Add somebody…</button>
+    <a class="btn" href="/audit">Audit</a>
+  `,
+  content = @`
+    <section class="part">
+      @template.heading(title = "People")
+      <div class="stack">
+        @if(!view.users().rows().isEmpty())
+          @template.filter(filter = view.users().filter(), what = "name, role")
+          <table class="fold">
+            <thead>
+              <tr>
+                <th>Name</th>
+                <th>Role</th>
+                <th class="num">Last login</th>
+                <th class="num">Account since</th>
+                <th><span class="vh">Action</span></th>
+              </tr>
+            </thead>
+            <tbody>
+              @for(var row : view.users().rows())
+                <tr>
+                  <th scope="row"><a href="/users/${row.name()}">${row.name()}</a></th>
+                  <td>${row.role()}</td>
+                  <td class="num" data-l="Last login">
+                    @if(row.lastLogin().isPresent())
+                      @template.age(age = row.lastLogin().get()) ago
+                    @else
+                      <span class="soft">never</span>
+                    @endif
+                  </td>
+                  <td class="num" data-l="Account since">${row.created().moment()}</td>
+                  <td class="num">
+                    <button class="plain" data-borrow="role" data-from="/users/${row.name()}">Change role…</button>
+                  </td>
+                </tr>
+              @endfor
+            </tbody>
+          </table>
+        @endif
+        @template.pager(page = view.users(), what = "people")
+      </div>
+    </section>
+    <section class="part">
+      @template.heading(title = "Links")
+      <div class="acts">
+        <p>
+          A link from <code>muster dashboard</code> signs in as root, an admin without an account.
+          <a href="/audit?actor=root&amp;action=Login">Logins by link</a>
+        </p>
+        <button data-ask="end-links">Sign out root…</button>
+      </div>
+    </section>
+    @template.act(
+      id = "end-links",
+      path = "/do/sign-out",
+      title = "End all sessions that began with a link?",
+      command = "muster user logout root",
+      button = "Sign out",
+      fields = Map.of("user", "root"),
+      content = @`<p>If you came in by a link, your session ends too.</p>`)
+    <section class="part">
+      @template.heading(title = "Roles")
+      <dl class="diff">
+        <dt>viewer</dt>
+        <dd>sees everything but values of environment variables and passwords in mount options, and reads logs</dd>
+        <dt>responder</dt>
+        <dd>also scales, restarts and rolls back services, and pauses their updates</dd>
+        <dt>operator</dt>
+        <dd>
+          also changes services, stacks, networks, secrets and configs, and opens shells. An operator can mount any
+          directory of a host, and so become root on the nodes, and admin through a manager's socket.
+        </dd>
+        <dt>admin</dt>
+        <dd>also changes nodes, the cluster, and who may do what</dd>
+      </dl>
+    </section>
+    @template.act(
+      id = "add",
+      path = "/do/add-user",
+      title = "Give somebody an account",
+      command = "muster user add --role {role} {user}",
+      button = "Add",
+      fields = Map.of(),
+      content = @`
+        <label>Name <input name="user" autocomplete="off" required></label>
+        @template.roles(role = "viewer")
+        <label>
+          Password
+          <input name="password" type="password" autocomplete="new-password" placeholder="empty: make a link instead">
+        </label>
+        <p class="soft">With a link, which works once within a day, people choose their password themselves.</p>
+      `)
+  `)

@@ -1,33 +1,81 @@
-@import dev.muster.rpc.UserRole
 @import dev.muster.manager.dashboard.view.Frame
 @import dev.muster.manager.dashboard.view.VolumeView
+@import dev.muster.rpc.UserRole
 @param Frame frame
 @param VolumeView view
 !{var may = frame.may(UserRole.OPERATOR);}
-@template.frame(frame = frame, crumb = @`<a href="/volumes">Volumes</a> / ${view.name()}`, content = @`
-<section class="part">
-  <header><h2>Data</h2><p>@if(may)It stays until somebody removes it.@elseRemoving needs the role operator.@endif</p></header>
-  @if(view.places().isEmpty())<p class="soft">There is nothing in it yet.</p>@else
-  <div class="stack">
-  <table class="fold">
-    <thead><tr><th>Node</th><th>State</th><th><span class="vh">Action</span></th></tr></thead>
-    <tbody>
-    @for(var place : view.places())
-      <tr><th scope="row"><a href="/nodes/${place.node().id()}">${place.node().name()}</a></th><td><i class="m ${place.node().mark().css()}"></i><span>${place.node().says()}</span></td><td class="num">@if(may)<form data-path="/do/volume-size">@template.fields(fields = place.fields())<button class="plain">Size</button></form><button class="plain" data-ask="remove-${place.node().id()}">Remove…</button>@endif</td></tr>
-    @endfor
-    </tbody>
-  </table>
-  @if(view.more() > 0)<p class="soft">and ${view.more()} more nodes</p>@endif
-  </div>
-  @endif
-</section>
-<section class="part">
-  <header><h2>Used by</h2></header>
-  <div>@template.usedBy(users = view.users())</div>
-</section>
-@if(may)
-@for(var place : view.places())
-@template.act(id = "remove-" + place.node().id(), path = "/do/remove-volume", title = "Delete the data of " + view.name() + " on " + place.node().name() + "?", command = "", button = "Delete the data", fields = place.fields(), content = @`<p>It goes from the disk of ${place.node().name()} for good. @if(view.places().size() == 1)No other node has any.@elseOther nodes keep theirs.@endif</p><label>Type the volume's name <input name="name" autocomplete="off" required></label>`)
-@endfor
-@endif
-`)
+@template.frame(
+  frame = frame,
+  crumb = @`<a href="/volumes">Volumes</a> / ${view.name()}`,
+  content = @`
+    <section class="part">
+      <header>
+        <h2>Data</h2>
+        <p>
+          @if(may)
+            It stays until somebody removes it.
+          @else
+            Removing needs the role operator.
+          @endif
+        </p>
+      </header>
+      @if(view.places().isEmpty())
+        <p class="soft">There is nothing in it yet.</p>
+      @else
+        <div class="stack">
+          <table class="fold">
+            <thead>
+              <tr>
+                <th>Node</th>
+                <th>State</th>
+                <th><span class="vh">Action</span></th>
+              </tr>
+            </thead>
+            <tbody>
+              @for(var place : view.places())
+                <tr>
+                  <th scope="row"><a href="/nodes/${place.node().id()}">${place.node().name()}</a></th>
+                  <td>@template.status(mark = place.node().mark(), text = place.node().says())</td>
+                  <td class="num">@if(may)
+                    <form data-path="/do/volume-size">
+                      @template.fields(fields = place.fields())
+                      <button class="plain">Size</button><%--
+                    --%></form><button class="plain" data-ask="remove-${place.node().id()}">Remove…</button>
+                  @endif</td>
+                </tr>
+              @endfor
+            </tbody>
+          </table>
+          @if(view.more() > 0)
+            <p class="soft">and ${view.more()} more nodes</p>
+          @endif
+        </div>
+      @endif
+    </section>
+    <section class="part">
+      @template.heading(title = "Used by")
+      <div>@template.usedBy(users = view.users())</div>
+    </section>
+    @if(may)
+      @for(var place : view.places())
+        @template.act(
+          id = "remove-" + place.node().id(),
+          path = "/do/remove-volume",
+          title = "Delete the data of " + view.name() + " on " + place.node().name() + "?",
+          command = "",
+          button = "Delete the data",
+          fields = place.fields(),
+          content = @`
+            <p>
+              It goes from the disk of ${place.node().name()} for good.
+              @if(view.places().size() == 1)
+                No other node has any.
+              @else
+                Other nodes keep theirs.
+              @endif
+            </p>
+            @template.confirmation(label = "Type the volume's name")
+          `)
+      @endfor
+    @endif
+  `)

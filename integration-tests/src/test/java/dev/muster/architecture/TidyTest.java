@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class TidyTest {
     private static final int MAX_FILE = 400;
     private static final int MAX_METHOD = 70;
+    private static final int MAX_TEMPLATE_LINE = 120;
     private static final Pattern BANNED_TYPE =
             Pattern.compile("(Abstract|Base)[A-Z].*|.*(Impl|Utils?|Helpers?|Info|Data)|(Common|Misc)[A-Z]?.*");
     private static final Set<String> BANNED_PACKAGES = Set.of("util", "utils", "common", "helper", "helpers", "misc");
@@ -85,6 +86,19 @@ class TidyTest {
         assertThat(found)
                 .as("longer than %d lines a file, %d a method", MAX_FILE, MAX_METHOD)
                 .isEqualTo(exceptions());
+    }
+
+    @Test
+    void linesOfTemplatesAreShortEnoughToRead() throws IOException {
+        try (var templates = Files.list(root.resolve("manager/dashboard/src/main/jte"))) {
+            assertThat(templates)
+                    .isNotEmpty()
+                    .allSatisfy(template -> assertThat(SourceTree.lines(template)
+                                    .lines()
+                                    .filter(line -> line.length() > MAX_TEMPLATE_LINE))
+                            .as("lines of %s with more than %d characters", name(template), MAX_TEMPLATE_LINE)
+                            .isEmpty());
+        }
     }
 
     private static Set<String> exceptions() {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The overview of a large cluster: a column for each node, a dot for each task, problems on the left.
@@ -41,7 +42,12 @@ public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<Stri
      * @param service the index in the list of names; -1 if the dot stands for tasks of several services
      * @param same whether the dot belongs to the highlighted service
      */
-    public record Dot(Mark mark, int service, boolean same) {}
+    public record Dot(Mark mark, int service, boolean same) {
+        /** The service's index as an attribute's value; null leaves the attribute out. */
+        public @Nullable String index() {
+            return service < 0 ? null : Integer.toString(service);
+        }
+    }
 
     /** One thread, for one page. */
     private record Making(PageModel moment, int inADot, String lit, Map<String, Integer> numbers) {
@@ -70,7 +76,11 @@ public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<Stri
         nodes.forEach(node ->
                 all.computeIfAbsent(grouping.of(node), _ -> new ArrayList<>()).add(node));
         List<Zone> zones = groups.entrySet().stream()
-                .map(group -> zone(making, grouping.name(group.getKey()), group.getValue(), all.get(group.getKey())))
+                .map(group -> zone(
+                        making,
+                        grouping.name(group.getKey()),
+                        group.getValue(),
+                        all.getOrDefault(group.getKey(), List.of())))
                 .toList();
         String[] names = new String[making.numbers().size()];
         making.numbers().forEach((name, number) -> names[number] = name);

@@ -1,0 +1,10 @@
+@import dev.muster.manager.dashboard.view.ServicesView
+@param ServicesView.Row row
+!{var health = row.health();}
+@if(health.mark().isTrouble())
+  @template.status(mark = health.mark(), text = health.reason())
+@elseif(health.updating())
+  @template.status(mark = health.mark(), text = health.status() + ": " + row.progress())
+@else
+  @template.status(mark = health.mark(), text = row.status())
+@endif
