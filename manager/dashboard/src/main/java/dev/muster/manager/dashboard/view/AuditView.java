@@ -45,19 +45,18 @@ public record AuditView(
                                 + all.getFirst().at().text() + " ago.",
                         "",
                         "audit");
+        String period = query.getOrDefault("since", "");
         Instant since = Instant.MIN;
         try {
-            since = asked.get("since").isBlank()
-                    ? Instant.MIN
-                    : moment.now().minus(GoDuration.parse(asked.get("since").strip()));
+            since = period.isBlank() ? Instant.MIN : moment.now().minus(GoDuration.parse(period.strip()));
         } catch (SyntaxFailure failure) {
-            say = new Summary(Mark.WARN, "“" + asked.get("since") + "” is no time such as 30m or 24h.", "", "audit");
+            say = new Summary(Mark.WARN, "“" + period + "” is no time such as 30m or 24h.", "", "audit");
         }
         Instant from = since;
         List<Entry> found = all.stream()
                 .filter(entry -> !entry.at().at().isBefore(from))
-                .filter(entry -> has(entry.who(), asked.get("actor")) && has(entry.from(), asked.get("address")))
-                .filter(entry -> has(entry.did(), asked.get("action")) && has(entry.to(), asked.get("object")))
+                .filter(entry -> has(entry.who(), query, "actor") && has(entry.from(), query, "address"))
+                .filter(entry -> has(entry.did(), query, "action") && has(entry.to(), query, "object"))
                 .toList();
         return new AuditView(
                 say,
@@ -67,8 +66,9 @@ public record AuditView(
                 Page.of(found, _ -> "", "", page));
     }
 
-    private static boolean has(String text, String wanted) {
-        return LetterCase.lower(text).contains(LetterCase.lower(wanted.strip()));
+    private static boolean has(String text, Map<String, String> query, String filter) {
+        return LetterCase.lower(text)
+                .contains(LetterCase.lower(query.getOrDefault(filter, "").strip()));
     }
 
     /** The latest first. */

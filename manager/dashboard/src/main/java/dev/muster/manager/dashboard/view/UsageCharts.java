@@ -46,8 +46,9 @@ public record UsageCharts(List<Chart> charts, int left) {
     static UsageCharts of(PageModel moment, List<Task> tasks, Map<String, List<TaskPoint>> histories) {
         ClusterState state = moment.state();
         List<Series> all = tasks.stream()
-                .filter(task -> !histories.getOrDefault(task.getId(), List.of()).isEmpty())
-                .map(task -> new Series(task, SlotView.name(state, task), histories.get(task.getId())))
+                .map(task ->
+                        new Series(task, SlotView.name(state, task), histories.getOrDefault(task.getId(), List.of())))
+                .filter(series -> !series.points().isEmpty())
                 .sorted(Comparator.comparingLong((Series one) -> -one.most(TaskPoint::memoryBytes)))
                 .toList();
         if (all.isEmpty()) {
