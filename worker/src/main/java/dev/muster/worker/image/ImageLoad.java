@@ -2,7 +2,7 @@ package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageFailure.Kind;
-import dev.muster.worker.tar.TarFile;
+import dev.muster.tar.TarFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package dev.muster.worker.tar;
+package dev.muster.tar;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
