@@ -1,9 +1,11 @@
 package dev.muster.tar;
 
+import dev.muster.tar.TarEntry.FileType;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -19,16 +21,16 @@ import java.util.Set;
  */
 public final class TarFile implements AutoCloseable {
 
-    private static final int LINKS_IN_A_ROW = 16;
+    private static final int MAX_LINK_DEPTH = 16;
 
     private final FileChannel channel;
-    private final Map<String, Place> files;
+    private final Map<String, Range> files;
     private final Map<String, String> links;
 
     /** Where the bytes of a file are in the archive. */
-    private record Place(long offset, long size) {}
+    private record Range(long offset, long size) {}
 
-    private TarFile(FileChannel channel, Map<String, Place> files, Map<String, String> links) {
+    private TarFile(FileChannel channel, Map<String, Range> files, Map<String, String> links) {
         this.channel = channel;
         this.files = files;
         this.links = links;
@@ -37,32 +39,35 @@ public final class TarFile implements AutoCloseable {
     /**
      * Reads the headers of all entries.
      *
-     * @param mostEntries the maximum number of entries
+     * @param maxEntries the maximum number of entries
      * @throws TarFailure if the file is not a valid archive
      */
-    public static TarFile open(Path file, int mostEntries) throws IOException {
+    public static TarFile open(Path file, int maxEntries) throws IOException {
         FileChannel channel = FileChannel.open(file);
         try {
-            Map<String, Place> files = new HashMap<>();
+            Map<String, Range> files = new HashMap<>();
             Map<String, String> links = new HashMap<>();
-            TarHeads heads = new TarHeads(channel);
             int count = 0;
-            for (var next = heads.next(); next.isPresent(); next = heads.next()) {
-                if (++count > mostEntries) {
-                    throw new TarFailure("the archive has more than " + mostEntries + " entries");
+            for (var next = header(channel); next.isPresent(); next = header(channel)) {
+                if (++count > maxEntries) {
+                    throw new TarFailure("the archive has more than " + maxEntries + " entries");
                 }
-                TarHeads.Head head = next.get();
-                String name = clean(head.name());
+                TarEntry entry = next.get().entry();
+                long offset = channel.position();
+                if (entry.size() > channel.size() - offset) {
+                    throw new TarFailure("the archive ends in the middle of " + entry.name());
+                }
+                channel.position(offset + entry.size() + TarHeader.padding(entry.size()));
+                String name = clean(entry.name());
                 // A later entry of the same name replaces an earlier one.
                 files.remove(name);
                 links.remove(name);
-                switch (head.kind()) {
-                    case FILE -> files.put(name, new Place(head.offset(), head.size()));
-                    case SYMBOLIC_LINK -> links.put(name, clean(besides(head.name(), head.link())));
-                    case HARD_LINK -> links.put(name, clean(head.link()));
-                    case OTHER -> {
-                        // Directories and devices have no content.
-                    }
+                if (entry.type() == FileType.SYMBOLIC_LINK) {
+                    links.put(name, clean(resolveSibling(entry.name(), entry.link())));
+                } else if (entry.type() == FileType.HARD_LINK) {
+                    links.put(name, clean(entry.link()));
+                } else if (entry.type() == FileType.FILE && next.get().known()) {
+                    files.put(name, new Range(offset, entry.size()));
                 }
             }
             return new TarFile(channel, Map.copyOf(files), Map.copyOf(links));
@@ -72,7 +77,20 @@ public final class TarFile implements AutoCloseable {
         }
     }
 
-    private static String besides(String name, String target) {
+    private static Optional<TarHeader> header(FileChannel channel) throws IOException {
+        long at = channel.position();
+        try {
+            var header = TarHeader.read(Channels.newInputStream(channel));
+            if (header.isEmpty() && at == 0) {
+                throw new TarFailure("this is no tar archive: it is empty");
+            }
+            return header;
+        } catch (EOFException | TarHeader.BadChecksum _) {
+            throw new TarFailure(at == 0 ? "this is no tar archive" : "the archive is damaged after " + at + " bytes");
+        }
+    }
+
+    private static String resolveSibling(String name, String target) {
         return target.startsWith("/") ? target : name.substring(0, name.lastIndexOf('/') + 1) + target;
     }
 
@@ -89,10 +107,10 @@ public final class TarFile implements AutoCloseable {
         return String.join("/", parts);
     }
 
-    private Optional<Place> find(String name) {
+    private Optional<Range> find(String name) {
         String at = clean(name);
         Set<String> seen = new HashSet<>();
-        while (links.containsKey(at) && seen.size() < LINKS_IN_A_ROW && seen.add(at)) {
+        while (links.containsKey(at) && seen.size() < MAX_LINK_DEPTH && seen.add(at)) {
             at = links.get(at);
         }
         return Optional.ofNullable(files.get(at));
@@ -104,23 +122,23 @@ public final class TarFile implements AutoCloseable {
 
     /** The size of an existing file. */
     public long size(String name) throws IOException {
-        return place(name).size();
+        return range(name).size();
     }
 
-    private Place place(String name) throws IOException {
+    private Range range(String name) throws IOException {
         return find(name).orElseThrow(() -> new TarFailure("the archive has no file " + name));
     }
 
     /** The content of an existing file. */
     public InputStream open(String name) throws IOException {
-        Place place = place(name);
-        return new Part(channel, place.offset(), place.size());
+        Range range = range(name);
+        return new Part(channel, range.offset(), range.size());
     }
 
     /** The whole content of a small existing file. */
-    public byte[] bytes(String name, int most) throws IOException {
-        if (size(name) > most) {
-            throw new TarFailure(name + " in the archive is larger than " + most + " bytes");
+    public byte[] bytes(String name, int maxBytes) throws IOException {
+        if (size(name) > maxBytes) {
+            throw new TarFailure(name + " in the archive is larger than " + maxBytes + " bytes");
         }
         try (InputStream in = open(name)) {
             return in.readAllBytes();

@@ -1,6 +1,8 @@
 /**
- * Tar archives as streams, which is how files travel between users and containers. Reads what Docker's clients and GNU tar write
- * (POSIX.1-2001 with pax headers, GNU's long names) and writes pax. Depends on the JDK only. Start reading at
+ * Tar archives, in which files, images and contexts travel. {@link dev.muster.tar.TarReader} and
+ * {@link dev.muster.tar.TarWriter} work on streams; {@link dev.muster.tar.TarFile} finds the files of a stored archive in
+ * any order. Reads what Docker's clients and GNU tar write (ustar, pax headers, GNU's long names), also from untrusted
+ * sources. Depends on Commons Compress only; see {@code proto/docs/tar.md}. Start reading at
  * {@link dev.muster.tar.TarEntry}.
  */
 @NullMarked

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,23 @@ class TarFileTest {
             assertThatThrownBy(() -> archive.bytes("hard", 3)).isInstanceOf(TarFailure.class);
         }
         assertThatThrownBy(() -> TarFile.open(directory.resolve("t.tar"), 3)).hasMessageContaining("more than 3");
+    }
+
+    /** The file system of an imported image may have such files. */
+    @ParameterizedTest
+    @ValueSource(strings = {"gnu", "pax"})
+    void skipsSparseFiles(String form) throws Exception {
+        try (var sparse = new RandomAccessFile(directory.resolve("sparse").toFile(), "rw")) {
+            sparse.seek(3L << 30);
+            sparse.write(1);
+        }
+        Files.writeString(directory.resolve("next"), "text");
+        tar("--format=" + form, "--sparse", "-cf", "t.tar", "sparse", "next");
+
+        try (TarFile archive = TarFile.open(directory.resolve("t.tar"), MAX)) {
+            assertThat(archive.has("sparse")).isFalse();
+            assertThat(archive.bytes("next", 10)).asString().isEqualTo("text");
+        }
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.muster.worker.image;
 
+import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
 import dev.muster.worker.image.RegistryRepository.Document;
-import dev.muster.tar.TarFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
-import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.tar.TarFile;
+import dev.muster.worker.image.ImageFailure.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -3,15 +3,22 @@ package dev.muster.cli.context;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.json.Json;
-import java.io.BufferedInputStream;
+import dev.muster.tar.TarEntry;
+import dev.muster.tar.TarEntry.FileType;
+import dev.muster.tar.TarReader;
+import dev.muster.tar.TarWriter;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +44,7 @@ final class ContextTransfer {
         Map<String, byte[]> files = new LinkedHashMap<>();
         files.put(META, Json.compact(context.document()).getBytes(StandardCharsets.UTF_8));
         context.files().forEach((file, path) -> files.put(TLS + file, Endpoint.content(path)));
-        byte[] archive = Tar.write(files);
+        byte[] archive = tar(files);
         String target = invocation.arguments().rest().size() > 1
                 ? invocation.arguments().rest().get(1)
                 : name + ".dockercontext";
@@ -51,6 +58,23 @@ final class ContextTransfer {
         write(invocation.console().directory().resolve(target), archive);
         invocation.console().warn("Written file \"" + target + "\"");
         return 0;
+    }
+
+    private static byte[] tar(Map<String, byte[]> files) {
+        var archive = new ByteArrayOutputStream();
+        var writer = new TarWriter(archive);
+        try {
+            for (var file : files.entrySet()) {
+                byte[] content = file.getValue();
+                writer.add(
+                        new TarEntry(file.getKey(), FileType.FILE, 0600, 0, 0, content.length, Instant.EPOCH, "", 0, 0),
+                        new ByteArrayInputStream(content));
+            }
+            writer.end();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return archive.toByteArray();
     }
 
     /** The archive may hold a key, so only its owner may read the file. */
@@ -87,12 +111,29 @@ final class ContextTransfer {
     }
 
     private static Map<String, byte[]> read(InputStream in) throws IOException {
-        byte[] archive = new BufferedInputStream(in).readNBytes(MAX_BYTES + 1);
+        byte[] archive = in.readNBytes(MAX_BYTES + 1);
         if (archive.length > MAX_BYTES) {
             throw new IOException("it is larger than " + MAX_BYTES + " bytes");
         }
         boolean zip = archive.length > 1 && archive[0] == 'P' && archive[1] == 'K';
-        return zip ? unzip(archive) : Tar.read(archive);
+        return zip ? unzip(archive) : untar(archive);
+    }
+
+    private static Map<String, byte[]> untar(byte[] archive) throws IOException {
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        var reader = new TarReader(new ByteArrayInputStream(archive));
+        try {
+            for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+                if (next.get().type() == FileType.FILE) {
+                    files.put(next.get().name(), reader.content().readAllBytes());
+                }
+            }
+        } catch (EOFException e) {
+            throw new IOException("it is not a tar archive, or it is truncated", e);
+        } catch (IOException e) {
+            throw new IOException("it is neither a tar nor a zip archive", e);
+        }
+        return files;
     }
 
     private static Map<String, byte[]> unzip(byte[] archive) throws IOException {
