@@ -5,20 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ListAuditResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class AuditCommandTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     @Test
     void tellsWhoHasDoneWhat() {
@@ -33,17 +25,17 @@ class AuditCommandTest {
             entries { meta { created_at { seconds: 1772366400 } } actor { name: "root" } action: "Shell" result: "exit 3" }
             """, ListAuditResponse.class));
 
-        assertThat(run("audit --format {{.User}}|{{.From}}|{{.Action}}|{{.Object}}|{{.Result}}")
+        assertThat(daemon.run("audit --format {{.User}}|{{.From}}|{{.Action}}|{{.Object}}|{{.Result}}")
                         .out()
                         .lines())
                 .containsExactly("ann|10.0.0.7|UpdateService|service web, node nid|done", "root|local|Shell||exit 3");
-        assertThat(run("audit").out()).startsWith("TIME");
+        assertThat(daemon.run("audit").out()).startsWith("TIME");
     }
 
     @Test
     void asksOnlyForWhatIsWanted() {
         daemon.on(ControlCalls.listAudit(), ListAuditResponse.getDefaultInstance());
-        run("audit --last 7 --since 2026-03-01T00:00:00Z -f actor=ann");
+        daemon.run("audit --last 7 --since 2026-03-01T00:00:00Z -f actor=ann");
         var sent = daemon.sent(ControlCalls.listAudit());
         assertThat(sent.getLimit()).isEqualTo(7);
         assertThat(sent.getSince().getSeconds()).isEqualTo(1772323200);

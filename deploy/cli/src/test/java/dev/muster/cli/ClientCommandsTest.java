@@ -16,7 +16,7 @@ import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,16 +25,8 @@ class ClientCommandsTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     @Test
     void createWritesWhatDockersClientsNeed() throws Exception {
@@ -44,7 +36,7 @@ class ClientCommandsTest {
             root_ca_pem: "ROOT"
             """, CreateClientResponse.class));
 
-        assertThat(run("client create --role operator --cert-expiry 48h --out " + directory + "/keys/ann ann")
+        assertThat(daemon.run("client create --role operator --cert-expiry 48h --out " + directory + "/keys/ann ann")
                         .out())
                 .startsWith("Client ann has the role operator until 2027-03-01T10:00:00Z.")
                 .contains("DOCKER_CERT_PATH=" + directory.resolve("keys/ann"));
@@ -67,7 +59,7 @@ class ClientCommandsTest {
     void quietlyItPrintsWhereTheFilesAre() {
         daemon.on(ControlCalls.createClient(), CreateClientResponse.getDefaultInstance());
 
-        assertThat(run("client create --quiet --out " + directory + " ann"))
+        assertThat(daemon.run("client create --quiet --out " + directory + " ann"))
                 .isEqualTo(new Run(0, directory + "\n", ""));
     }
 
@@ -84,11 +76,12 @@ class ClientCommandsTest {
     @Test
     void aRefusedClientLeavesNoKeyAndFilesAreNotReplaced() throws IOException {
         daemon.refuse(ControlCalls.createClient(), 409, "already_exists", "client ann already exists");
-        assertThat(run("client create -o " + directory + " ann").status()).isEqualTo(1);
+        assertThat(daemon.run("client create -o " + directory + " ann").status())
+                .isEqualTo(1);
         assertThat(directory).isEmptyDirectory();
 
         Files.writeString(directory.resolve("ca.pem"), "mine");
-        assertThat(run("client create -o " + directory + " ann").err()).contains("ca.pem is there already");
+        assertThat(daemon.run("client create -o " + directory + " ann").err()).contains("ca.pem is there already");
     }
 
     @Test
@@ -98,18 +91,18 @@ class ClientCommandsTest {
             clients { name: "ann" role: "admin" created_at { seconds: 1772359200 } expires_at { seconds: 1803895200 } }
             """, ListClientsResponse.class));
 
-        assertThat(run("client ls").out().lines())
+        assertThat(daemon.run("client ls").out().lines())
                 .containsExactly(
                         "NAME      ROLE      CREATED       EXPIRES",
                         "ann       admin     2 hours ago   in 12 months",
                         "bob       viewer    2 hours ago   expired About an hour ago");
-        assertThat(run("client ls -q").out()).isEqualTo("ann\nbob\n");
+        assertThat(daemon.run("client ls -q").out()).isEqualTo("ann\nbob\n");
     }
 
     @Test
     void removePrintsTheNames() {
         daemon.on(ControlCalls.removeClient(), RemoveClientResponse.getDefaultInstance());
 
-        assertThat(run("client rm ann bob")).isEqualTo(new Run(0, "ann\nbob\n", ""));
+        assertThat(daemon.run("client rm ann bob")).isEqualTo(new Run(0, "ann\nbob\n", ""));
     }
 }

@@ -15,20 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ContainerCommandsTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @TempDir
     private Path directory;
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     @Test
     void listsContainersAsDockerDoes() {
@@ -37,12 +33,12 @@ class ContainerCommandsTest {
                 "[{\"Id\":\"0123456789abcdef\",\"Names\":[\"/web.1.x\"],\"Image\":\"nginx:1@sha256:0\",\"Command\":\"/entry.sh"
                         + " nginx -g daemon\",\"Created\":1,\"Status\":\"Up 3 minutes\",\"Ports\":[{\"IP\":\"0.0.0.0\","
                         + "\"PrivatePort\":80,\"PublicPort\":8080,\"Type\":\"tcp\"},{\"PrivatePort\":90,\"Type\":\"udp\"}]}]");
-        var lines = Run.of(daemon, "ps").out().lines().toList();
+        var lines = daemon.run("ps").out().lines().toList();
         assertThat(lines.getFirst()).matches("CONTAINER ID +IMAGE +COMMAND +CREATED +STATUS +PORTS +NAMES");
         assertThat(lines.get(1))
                 .matches("0123456789ab   nginx:1   \"/entry.sh nginx -g …\"   .* ago +Up 3 minutes  "
                         + " 0.0.0.0:8080->80/tcp, 90/udp   web.1.x");
-        assertThat(Run.of(daemon, "container ls -q").out()).isEqualTo("0123456789ab\n");
+        assertThat(daemon.run("container ls -q").out()).isEqualTo("0123456789ab\n");
     }
 
     @Test
@@ -54,18 +50,18 @@ class ContainerCommandsTest {
                                 "application/vnd.docker.multiplexed-stream",
                                 "\u0001\0\0\0\0\0\0\u0004one\n\u0002\0\0\0\0\0\0\u0005oops\n".getBytes(ISO_8859_1),
                                 7));
-        assertThat(Run.of(daemon, "logs --tail 2 web.1")).isEqualTo(new Run(0, "one\n", "oops\n"));
+        assertThat(daemon.run("logs --tail 2 web.1")).isEqualTo(new Run(0, "one\n", "oops\n"));
         assertThat(daemon.requests().getLast().path()).isEqualTo("/containers/web.1/logs?stdout=1&stderr=1&tail=2");
     }
 
     @Test
     void eachContainerHasItsTurnThoughOneIsMissing() {
         daemon.json("/containers/a/stop", "").json("/containers/b/wait", "{\"StatusCode\":137}");
-        assertThat(Run.of(daemon, "stop -t 3 none a"))
+        assertThat(daemon.run("stop -t 3 none a"))
                 .isEqualTo(new Run(
                         1, "a\n", "Error response from daemon: the test says nothing of /containers/none/stop?t=3\n"));
         assertThat(daemon.requests().getLast().path()).isEqualTo("/containers/a/stop?t=3");
-        assertThat(Run.of(daemon, "wait b").out()).isEqualTo("137\n");
+        assertThat(daemon.run("wait b").out()).isEqualTo("137\n");
     }
 
     private void directoryInside(String path) {
@@ -85,7 +81,7 @@ class ContainerCommandsTest {
         Files.createDirectories(directory.resolve("d"));
         Files.writeString(directory.resolve("d/file"), "text");
         Files.createSymbolicLink(directory.resolve("d/link"), Path.of("file"));
-        assertThat(Run.of(daemon, "cp " + directory + "/d web.1:/srv"))
+        assertThat(daemon.run("cp " + directory + "/d web.1:/srv"))
                 .isEqualTo(new Run(0, "", "Successfully copied 4B to web.1:/srv\n"));
         var sent = daemon.requests().getLast();
         assertThat(sent.path()).isEqualTo("/containers/web.1/archive?path=%2Fsrv&noOverwriteDirNonDir=1");
@@ -113,7 +109,7 @@ class ContainerCommandsTest {
     @Test
     void aFileIsCopiedHereUnderAnotherName() throws IOException {
         sends(entry("hosts", FileType.FILE, ""));
-        assertThat(Run.of(daemon, "cp -q c:/etc/hosts " + directory + "/copy")).isEqualTo(new Run(0, "", ""));
+        assertThat(daemon.run("cp -q c:/etc/hosts " + directory + "/copy")).isEqualTo(new Run(0, "", ""));
         assertThat(directory.resolve("copy")).hasContent("text");
         assertThat((int) Files.getAttribute(directory.resolve("copy"), "unix:mode") & 07777)
                 .isEqualTo(0755);
@@ -129,7 +125,7 @@ class ContainerCommandsTest {
         }) {
             sends(bad);
             Files.writeString(directory.resolve("secret"), "");
-            assertThat(Run.of(daemon, "cp c:/d " + into).status()).isEqualTo(1);
+            assertThat(daemon.run("cp c:/d " + into).status()).isEqualTo(1);
             assertThat(directory.resolve("out")).doesNotExist();
         }
     }

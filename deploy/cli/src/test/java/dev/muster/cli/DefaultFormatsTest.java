@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,15 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The formats that users have set in docker's config.json. */
 class DefaultFormatsTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @TempDir
     private Path directory;
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     private Run run(String config, String line) throws IOException {
         SampleCluster.answer(daemon);

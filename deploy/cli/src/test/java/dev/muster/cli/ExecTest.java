@@ -12,17 +12,13 @@ import dev.muster.api.ExecOutput;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ExecTest {
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     /** What a daemon sends once it has taken the connection over. */
     private void says(MessageLite... messages) {
@@ -59,7 +55,7 @@ class ExecTest {
                         .setStderr(ByteString.copyFromUtf8("oops\n"))
                         .build(),
                 end(5, ""));
-        assertThat(Run.of(daemon, "exec -u app -w /srv -e A=1 web.2 ls -l /")).isEqualTo(new Run(5, "one\n", "oops\n"));
+        assertThat(daemon.run("exec -u app -w /srv -e A=1 web.2 ls -l /")).isEqualTo(new Run(5, "one\n", "oops\n"));
         assertThat(order())
                 .isEqualTo(ExecOrder.newBuilder()
                         .setTask("web.2")
@@ -75,25 +71,25 @@ class ExecTest {
     @Test
     void saysWhyACommandDidNotRun() {
         says(end(127, "`nosuch` not found in $PATH"));
-        assertThat(Run.of(daemon, "exec web nosuch")).isEqualTo(new Run(127, "", "`nosuch` not found in $PATH\n"));
+        assertThat(daemon.run("exec web nosuch")).isEqualTo(new Run(127, "", "`nosuch` not found in $PATH\n"));
     }
 
     @Test
     void aRefusalIsOneOfTheDaemon() {
         daemon.refuse(ControlCalls.exec(), 404, "not_found", "task or service db not found");
-        assertThat(Run.of(daemon, "exec db ls"))
+        assertThat(daemon.run("exec db ls"))
                 .isEqualTo(new Run(1, "", "Error response from daemon: task or service db not found\n"));
     }
 
     @Test
     void anEndWithoutACodeIsAFailure() {
         says(ExecOutput.newBuilder().setStdout(ByteString.copyFromUtf8("one\n")).build());
-        assertThat(Run.of(daemon, "exec web ls"))
+        assertThat(daemon.run("exec web ls"))
                 .isEqualTo(new Run(1, "one\n", "the connection to the command broke: the stream broke off\n"));
     }
 
     @Test
     void aTerminalNeedsOneHere() {
-        assertThat(Run.of(daemon, "exec -it web sh")).isEqualTo(new Run(1, "", "the input device is not a TTY\n"));
+        assertThat(daemon.run("exec -it web sh")).isEqualTo(new Run(1, "", "the input device is not a TTY\n"));
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.muster.cli.console.Console.Terminal;
 import dev.muster.rpc.Call;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * An HTTP server on a real unix socket that gives the answers that a test sets. Any other call gets a 404 in the
@@ -68,6 +70,17 @@ public final class FakeDaemon implements AutoCloseable {
 
     public String host() {
         return "unix://" + directory.resolve("s");
+    }
+
+    /** Runs a command line against this daemon. Words are split at blanks; a blank inside a word is written as _. */
+    public Run run(String line) {
+        return run(line, "");
+    }
+
+    public Run run(String line, String input) {
+        List<String> words =
+                Stream.of(line.split(" ")).map(word -> word.replace('_', ' ')).toList();
+        return Run.of(words, input, Map.of("MUSTER_HOST", host()), directory, Terminal.NONE);
     }
 
     public Path directory() {

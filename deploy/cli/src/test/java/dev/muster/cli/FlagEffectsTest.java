@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,9 @@ class FlagEffectsTest {
     /** The flags of these commands change the user's files: ContextCommandsTest checks them. */
     private static final Set<String> WITHOUT_DAEMON = Set.of("context create", "context rm", "context update");
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
+
     private final List<String> problems = new ArrayList<>();
     private final Set<String> tried = new TreeSet<>();
 
@@ -80,11 +82,6 @@ class FlagEffectsTest {
         Files.writeString(directory.resolve("other.yml"), "services: {api: {image: nginx}}\n");
         Files.writeString(
                 directory.resolve("config.json"), "{\"auths\":{\"https://index.docker.io/v1/\":{\"auth\":\"YTpi\"}}}");
-    }
-
-    @AfterEach
-    void stop() {
-        daemon.close();
     }
 
     private static List<String> lines() throws IOException {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,15 +20,11 @@ class ImageCommandsTest {
         "RepoDigests":["nginx@sha256:0123456789abcdef"],"Created":1772280000,"Size":48123456,"Labels":null}\
         """.replace("\n", "");
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     private Run run(String line) {
         return run(line, "", Terminal.NONE);

@@ -7,7 +7,7 @@ import dev.muster.api.GetNodeResponse;
 import dev.muster.cli.console.Console.Terminal;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Templates of {@code inspect} on fields that the JSON omits. The results are those of Docker's client 28.2. */
 class InspectFormatTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @BeforeEach
@@ -28,11 +29,6 @@ class InspectFormatTest {
         daemon.json("/nodes/x", "{\"ID\":\"x\"}");
         daemon.json("/containers/x/json", """
             {"Id":"x","State":{},"NetworkSettings":{"Networks":{"n":{}}}}""");
-    }
-
-    @AfterEach
-    void stop() {
-        daemon.close();
     }
 
     private Run run(String... words) {

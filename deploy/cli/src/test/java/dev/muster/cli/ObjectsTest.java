@@ -25,7 +25,7 @@ import dev.muster.api.RemoveNetworkResponse;
 import dev.muster.api.VersionResponse;
 import java.io.IOException;
 import java.nio.file.Files;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,22 +33,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Secrets, configs, networks, info, version, help. */
 class ObjectsTest {
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     @Test
     void secretCreateTakesStandardInputOrAFile() throws IOException {
         daemon.on(ControlCalls.createSecret(), message("secret { id: \"sid\" }", CreateSecretResponse.class));
-        assertThat(Run.of(
-                        daemon,
+        assertThat(daemon.run(
                         "secret create -l a=b --template-driver golang db_password -".replace("db_password", "dbp"),
                         "hush\n"))
                 .isEqualTo(new Run(0, "sid\n", ""));
@@ -58,9 +49,9 @@ class ObjectsTest {
                                 + "\" templating { name: \"golang\" } }",
                         CreateSecretRequest.class));
         Files.writeString(daemon.directory().resolve("file"), "x");
-        assertThat(run("secret create s file").status()).isZero();
+        assertThat(daemon.run("secret create s file").status()).isZero();
         Files.delete(daemon.directory().resolve("file"));
-        assertThat(run("secret create -d vault s").status()).isZero();
+        assertThat(daemon.run("secret create -d vault s").status()).isZero();
     }
 
     @ParameterizedTest
@@ -72,7 +63,7 @@ class ObjectsTest {
         config create s -      => error reading from STDIN: data is empty
         """)
     void createSaysWhatIsMissing(String line, String message) {
-        assertThat(run(line)).isEqualTo(new Run(1, "", message + "\n"));
+        assertThat(daemon.run(line)).isEqualTo(new Run(1, "", message + "\n"));
     }
 
     @Test
@@ -82,13 +73,13 @@ class ObjectsTest {
             secrets { id: "s0" spec { annotations { name: "a" } driver { name: "vault" } } }
             users { key: "s1" value { services: ["w", "x", "y", "z"] former: "old" } }
             """, ListSecretsResponse.class));
-        assertThat(run("secret ls").out()).isEqualTo("""
+        assertThat(daemon.run("secret ls").out()).isEqualTo("""
             ID        NAME      DRIVER    CREATED       UPDATED         VERSION   USED BY
             s0        a         vault                                   1        \s
             s1        b                   2 hours ago   5 seconds ago   2         w, x, y and 2 more
             """);
         assertThat(daemon.sent(ControlCalls.listSecrets())).isEqualTo(ListSecretsRequest.getDefaultInstance());
-        assertThat(run("secret ls --format {{.Name}}:{{.Labels}}:{{.Label_\"x\"}}")
+        assertThat(daemon.run("secret ls --format {{.Name}}:{{.Labels}}:{{.Label_\"x\"}}")
                         .out())
                 .isEqualTo("a::\nb:x=1:1\n");
     }
@@ -96,7 +87,7 @@ class ObjectsTest {
     @Test
     void listsHaveEarlierVersionsIfAskedFor() {
         daemon.on(ControlCalls.listConfigs(), ListConfigsResponse.getDefaultInstance());
-        run("config ls -a");
+        daemon.run("config ls -a");
         assertThat(daemon.sent(ControlCalls.listConfigs()))
                 .isEqualTo(ListConfigsRequest.newBuilder().setEarlier(true).build());
     }
@@ -104,7 +95,7 @@ class ObjectsTest {
     @Test
     void configCreateAndInspect() {
         daemon.on(ControlCalls.createConfig(), message("config { id: \"cid\" }", CreateConfigResponse.class));
-        assertThat(Run.of(daemon, "config create c -", "data").out()).isEqualTo("cid\n");
+        assertThat(daemon.run("config create c -", "data").out()).isEqualTo("cid\n");
         assertThat(daemon.sent(ControlCalls.createConfig()))
                 .isEqualTo(message("spec { annotations { name: \"c\" } data: \"data\" }", CreateConfigRequest.class));
         daemon.on(
@@ -112,16 +103,16 @@ class ObjectsTest {
                 message(
                         "config { id: \"cid\" spec { annotations { name: \"c\" } data: \"data\" } }",
                         GetConfigResponse.class));
-        assertThat(run("config inspect --pretty c").out())
+        assertThat(daemon.run("config inspect --pretty c").out())
                 .startsWith("ID:\tcid\nName:\tc\n")
                 .endsWith("Data:\ndata\n");
         daemon.json("/configs/c", "{\"ID\":\"cid\"}");
-        assertThat(run("config inspect c gone"))
+        assertThat(daemon.run("config inspect c gone"))
                 .isEqualTo(new Run(
                         1,
                         "[\n    {\n        \"ID\": \"cid\"\n    }\n]\n",
                         "Error response from daemon: the test says nothing of /configs/gone\n"));
-        assertThat(run("config inspect gone").out()).isEqualTo("[]\n");
+        assertThat(daemon.run("config inspect gone").out()).isEqualTo("[]\n");
     }
 
     @ParameterizedTest
@@ -133,7 +124,7 @@ class ObjectsTest {
         """)
     void networkCreate(String flags, String spec) {
         daemon.on(ControlCalls.createNetwork(), message("network { id: \"nid\" }", CreateNetworkResponse.class));
-        assertThat(run("network create " + flags)).isEqualTo(new Run(0, "nid\n", ""));
+        assertThat(daemon.run("network create " + flags)).isEqualTo(new Run(0, "nid\n", ""));
         var expected = message("spec {" + spec + "}", CreateNetworkRequest.class).toBuilder();
         expected.getSpecBuilder().getAnnotationsBuilder().setName("n");
         assertThat(daemon.sent(ControlCalls.createNetwork())).isEqualTo(expected.build());
@@ -144,7 +135,7 @@ class ObjectsTest {
         daemon.on(
                 ControlCalls.createNetwork(),
                 message("network { id: \"nid\" } warnings: \"w\"", CreateNetworkResponse.class));
-        assertThat(run("network create n")).isEqualTo(new Run(0, "nid\n", "w\n"));
+        assertThat(daemon.run("network create n")).isEqualTo(new Run(0, "nid\n", "w\n"));
     }
 
     @ParameterizedTest
@@ -158,7 +149,7 @@ class ObjectsTest {
         --ipv4=false n                                    => --ipv4=false is not supported yet
         """)
     void networkCreateRefusesAddressesThatDoNotFit(String flags, String message) {
-        assertThat(run("network create " + flags)).isEqualTo(new Run(1, "", message + "\n"));
+        assertThat(daemon.run("network create " + flags)).isEqualTo(new Run(1, "", message + "\n"));
     }
 
     @Test
@@ -167,24 +158,25 @@ class ObjectsTest {
             networks { id: "aaaaaaaaaaaaaaaaaaaaaaaaa" spec { annotations { name: "front" } driver { name: "overlay" } } }
             networks { id: "bbbbbbbbbbbbbbbbbbbbbbbbb" spec { annotations { name: "ingress" } ingress: true } }
             """, ListNetworksResponse.class));
-        assertThat(run("network ls").out()).isEqualTo("""
+        assertThat(daemon.run("network ls").out()).isEqualTo("""
             NETWORK ID     NAME      DRIVER    SCOPE
             aaaaaaaaaaaa   front     overlay   swarm
             bbbbbbbbbbbb   ingress   overlay   swarm
             """);
-        assertThat(run("network ls -q --no-trunc").out())
+        assertThat(daemon.run("network ls -q --no-trunc").out())
                 .isEqualTo("aaaaaaaaaaaaaaaaaaaaaaaaa\nbbbbbbbbbbbbbbbbbbbbbbbbb\n");
         daemon.on(ControlCalls.getNetwork(), GetNetworkResponse.getDefaultInstance());
         daemon.on(ControlCalls.removeNetwork(), RemoveNetworkResponse.getDefaultInstance());
-        assertThat(run("network rm a b").out()).isEqualTo("a\nb\n");
+        assertThat(daemon.run("network rm a b").out()).isEqualTo("a\nb\n");
         daemon.on(ControlCalls.getNetwork(), message("network { spec { ingress: true } }", GetNetworkResponse.class));
-        assertThat(Run.of(daemon, "network rm ingress", "n\n").out())
+        assertThat(daemon.run("network rm ingress", "n\n").out())
                 .startsWith("WARNING!")
                 .doesNotEndWith("ingress\n");
-        assertThat(Run.of(daemon, "network rm ingress", "y\n").out()).endsWith("[y/N] ingress\n");
+        assertThat(daemon.run("network rm ingress", "y\n").out()).endsWith("[y/N] ingress\n");
         daemon.refuse(ControlCalls.getNetwork(), 404, "not_found", "network x not found");
-        assertThat(run("network rm -f x")).isEqualTo(new Run(0, "", ""));
-        assertThat(run("network rm x")).isEqualTo(new Run(1, "", "Error response from daemon: network x not found\n"));
+        assertThat(daemon.run("network rm -f x")).isEqualTo(new Run(0, "", ""));
+        assertThat(daemon.run("network rm x"))
+                .isEqualTo(new Run(1, "", "Error response from daemon: network x not found\n"));
     }
 
     @Test
@@ -200,7 +192,7 @@ class ObjectsTest {
                                 + " 4789 root_ca { rotation {} } spec { signing_ca_certificate_pem: \"PEM\\n\" } }",
                         GetClusterResponse.class));
         daemon.on(ControlCalls.listNodes(), message("nodes { manager_status {} } nodes {}", ListNodesResponse.class));
-        Run run = run("info");
+        Run run = daemon.run("info");
         assertThat(run.status()).isZero();
         assertThat(run.err()).isEqualTo("WARNING: no swap\n");
         assertThat(run.out())
@@ -237,9 +229,9 @@ class ObjectsTest {
                 .contains(" Containers: 3\n  Running: 2\n")
                 .contains(" Total Memory: 8GiB\n");
         daemon.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
-        assertThat(run("info").out()).contains(" Swarm: inactive\n").doesNotContain("NodeID");
+        assertThat(daemon.run("info").out()).contains(" Swarm: inactive\n").doesNotContain("NodeID");
         daemon.json("/info", "{\"Swarm\":{\"LocalNodeState\":\"active\"}}");
-        assertThat(run("info --format {{.Swarm.LocalNodeState}}").out()).isEqualTo("active\n");
+        assertThat(daemon.run("info --format {{.Swarm.LocalNodeState}}").out()).isEqualTo("active\n");
     }
 
     @Test
@@ -248,7 +240,7 @@ class ObjectsTest {
             state: LOCAL_ACTIVE node_id: "n1" control_available: true error: "2 of 3 managers do not answer"
             cluster { id: "c1" subnet_size: 24 } nodes: 5 managers: 3
             """, NodeInfoResponse.class));
-        assertThat(run("info").out())
+        assertThat(daemon.run("info").out())
                 .contains("  Error: 2 of 3 managers do not answer\n", "  ClusterID: c1\n  Managers: 3\n  Nodes: 5\n");
         assertThat(daemon.requests()).hasSize(1);
     }
@@ -261,7 +253,7 @@ class ObjectsTest {
                         "version: \"9.9\" api_version: \"1.51\" min_api_version: \"1.24\" os: \"linux\" architecture:"
                                 + " \"amd64\"",
                         VersionResponse.class));
-        Run run = run("version");
+        Run run = daemon.run("version");
         assertThat(run.status()).isZero();
         assertThat(run.out())
                 .startsWith("Client: Muster\n Version: ")
@@ -270,16 +262,16 @@ class ObjectsTest {
                 .contains("Server: Muster\n Engine:\n  Version:          9.9\n")
                 .contains("API version:      1.51 (minimum version 1.24)");
         daemon.json("/version", "{\"Version\":\"9.9\"}");
-        assertThat(run("version --format {{.Server.Version}}").out()).isEqualTo("9.9\n");
-        assertThat(run("version --format {{.Client.ApiVersion}}/{{.Client.Context}}")
+        assertThat(daemon.run("version --format {{.Server.Version}}").out()).isEqualTo("9.9\n");
+        assertThat(daemon.run("version --format {{.Client.ApiVersion}}/{{.Client.Context}}")
                         .out())
                 .isEqualTo("1.51/default\n");
-        assertThat(run("--version").out()).startsWith("Muster version ");
+        assertThat(daemon.run("--version").out()).startsWith("Muster version ");
     }
 
     @Test
     void withoutADaemonVersionStillShowsTheClient() {
-        Run run = run("-H unix:///nonexistent/s version");
+        Run run = daemon.run("-H unix:///nonexistent/s version");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out()).startsWith("Client: Muster\n");
         assertThat(run.err()).startsWith("Cannot connect to the Muster daemon at unix:///nonexistent/s.");
@@ -287,13 +279,13 @@ class ObjectsTest {
 
     @Test
     void helpDescribesCommandsAndFlags() {
-        assertThat(run("--help").out())
+        assertThat(daemon.run("--help").out())
                 .startsWith("Usage:  muster [OPTIONS] COMMAND\n")
                 .contains("  service ")
                 .contains("  version ");
-        assertThat(run("service").out()).contains("  create ").contains("  rollback ");
-        assertThat(run("help service ls").out())
-                .isEqualTo(run("service ls --help").out())
+        assertThat(daemon.run("service").out()).contains("  create ").contains("  rollback ");
+        assertThat(daemon.run("help service ls").out())
+                .isEqualTo(daemon.run("service ls --help").out())
                 .isEqualTo("""
                     Usage:  muster service ls [OPTIONS]
 
@@ -307,8 +299,8 @@ class ObjectsTest {
                           --format=string   Print with a Go template, 'table TEMPLATE', or 'json'
                       -q, --quiet           Show ids only
                     """);
-        assertThat(run("service create nginx --help").out()).isEmpty();
-        assertThat(run("service create --name --help nginx -h").status()).isEqualTo(1);
+        assertThat(daemon.run("service create nginx --help").out()).isEmpty();
+        assertThat(daemon.run("service create --name --help nginx -h").status()).isEqualTo(1);
         assertThat(daemon.requests())
                 .extracting(FakeDaemon.Request::path)
                 .containsOnly(ControlCalls.createService().path());
@@ -316,9 +308,9 @@ class ObjectsTest {
 
     @Test
     void completionScripts() {
-        assertThat(run("completion bash").out()).contains("complete -F _muster muster");
-        assertThat(run("completion zsh").out()).startsWith("#compdef muster");
-        assertThat(run("completion fish"))
+        assertThat(daemon.run("completion bash").out()).contains("complete -F _muster muster");
+        assertThat(daemon.run("completion zsh").out()).startsWith("#compdef muster");
+        assertThat(daemon.run("completion fish"))
                 .isEqualTo(new Run(1, "", "unknown shell fish: there are scripts for bash and zsh\n"));
     }
 }

@@ -10,18 +10,14 @@ import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateConfigResponse;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateSecretResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** {@code secret update}, {@code config update}. */
 class PayloadUpdateTest {
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     @Test
     void newContentIsSentAndTheServicesThatGetItAreNamed() {
@@ -38,7 +34,7 @@ class PayloadUpdateTest {
                                 + " key: \"s1\" value: \"worker\" }",
                         UpdateSecretResponse.class));
 
-        assertThat(Run.of(daemon, "secret update -d key -", "new\n"))
+        assertThat(daemon.run("secret update -d key -", "new\n"))
                 .isEqualTo(new Run(0, "Updating secret key\nUpdating service web\nUpdating service worker\n", ""));
 
         assertThat(daemon.sent(ControlCalls.updateSecret()))
@@ -58,14 +54,14 @@ class PayloadUpdateTest {
                         GetConfigResponse.class));
         daemon.on(ControlCalls.updateConfig(), message("config { id: \"i\" }", UpdateConfigResponse.class));
 
-        assertThat(Run.of(daemon, "config update --label-rm a --label-add c=d conf"))
+        assertThat(daemon.run("config update --label-rm a --label-add c=d conf"))
                 .isEqualTo(new Run(0, "Unchanged config conf\n", ""));
 
         assertThat(daemon.sent(ControlCalls.updateConfig()))
                 .isEqualTo(message(
                         "id: \"i\" replace: true spec { annotations { labels { key: \"c\" value: \"d\" } } }",
                         UpdateConfigRequest.class));
-        assertThat(Run.of(daemon, "config update conf").err())
+        assertThat(daemon.run("config update conf").err())
                 .contains("nothing to change: name a file, or - for standard input");
     }
 }

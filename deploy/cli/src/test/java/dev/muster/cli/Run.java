@@ -17,18 +17,6 @@ public record Run(int status, String out, String err) {
 
     public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
-    /** Words are split at blanks; a blank inside a word is written as _. */
-    public static Run of(FakeDaemon daemon, String line) {
-        return of(daemon, line, "");
-    }
-
-    public static Run of(FakeDaemon daemon, String line, String input) {
-        List<String> words = List.of(line.split(" ")).stream()
-                .map(word -> word.replace('_', ' '))
-                .toList();
-        return of(words, input, Map.of("MUSTER_HOST", daemon.host()), daemon.directory(), Terminal.NONE);
-    }
-
     public static Run of(
             List<String> words, String input, Map<String, String> environment, Path directory, Terminal terminal) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -10,28 +10,20 @@ import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ServiceSpec;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceCreateTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     private ServiceSpec created(String line) {
         daemon.on(
                 ControlCalls.createService(),
                 message("service { id: \"sid\" } warnings: \"careful\"", CreateServiceResponse.class));
-        assertThat(run("service create -d " + line)).isEqualTo(new Run(0, "sid\n", "careful\n"));
+        assertThat(daemon.run("service create -d " + line)).isEqualTo(new Run(0, "sid\n", "careful\n"));
         return daemon.sent(ControlCalls.createService()).getSpec();
     }
 
@@ -132,42 +124,44 @@ class ServiceCreateTest {
         --env-file gone i                     => open gone: no such file or directory
         """)
     void createRefusesWhatDoesNotGoTogether(String line, String message) {
-        assertThat(run("service create " + line)).isEqualTo(new Run(1, "", message + "\n"));
+        assertThat(daemon.run("service create " + line)).isEqualTo(new Run(1, "", message + "\n"));
         assertThat(daemon.requests()).isEmpty();
     }
 
     @Test
     void wrongFlagsAndArgumentsShowTheUsage() {
-        assertThat(run("service create --replicas x y")).isEqualTo(new Run(125, "", """
+        assertThat(daemon.run("service create --replicas x y")).isEqualTo(new Run(125, "", """
             invalid argument "x" for "--replicas" flag: "x" is not a whole number from 0 on
 
             Usage:  muster service create [OPTIONS] IMAGE [COMMAND] [ARG...]
 
             Run 'muster service create --help' for more information
             """));
-        assertThat(run("service rm")).isEqualTo(new Run(1, "", """
+        assertThat(daemon.run("service rm")).isEqualTo(new Run(1, "", """
             muster: 'muster service rm' requires at least 1 argument
 
             Usage:  muster service rm SERVICE [SERVICE...]
 
             Run 'muster service rm --help' for more information
             """));
-        assertThat(run("service ls x").err()).startsWith("muster: 'muster service ls' accepts no arguments\n");
-        assertThat(run("service bogus").err()).startsWith("muster: unknown command: muster service bogus\n");
-        assertThat(run("bogus"))
+        assertThat(daemon.run("service ls x").err()).startsWith("muster: 'muster service ls' accepts no arguments\n");
+        assertThat(daemon.run("service bogus").err()).startsWith("muster: unknown command: muster service bogus\n");
+        assertThat(daemon.run("bogus"))
                 .isEqualTo(new Run(
                         1, "", "muster: unknown command: muster bogus\n\nRun 'muster --help' for more information\n"));
-        assertThat(run("--bogus").status()).isEqualTo(125);
-        assertThat(run("service create --memory 1g x").err())
+        assertThat(daemon.run("--bogus").status()).isEqualTo(125);
+        assertThat(daemon.run("service create --memory 1g x").err())
                 .startsWith("unknown flag: --memory: use --limit-memory\n");
-        assertThat(run("service create -v /a:/a x").err())
+        assertThat(daemon.run("service create -v /a:/a x").err())
                 .startsWith("unknown shorthand flag: 'v' in -v: use --mount\n");
-        assertThat(run("node update --label a=b n").err()).startsWith("unknown flag: --label: use --label-add\n");
-        assertThat(run("service create --replica 2 x").err())
+        assertThat(daemon.run("node update --label a=b n").err())
+                .startsWith("unknown flag: --label: use --label-add\n");
+        assertThat(daemon.run("service create --replica 2 x").err())
                 .startsWith("unknown flag: --replica: did you mean --replicas?\n");
-        assertThat(run("service restart web").err()).contains("\nUse: muster service update --force SERVICE\n");
-        assertThat(run("service scael web=1").err()).contains("\nDid you mean \"scale\"?\n");
-        assertThat(run("service create --memory-swap 1g x").err()).startsWith("--memory-swap is not supported yet\n");
+        assertThat(daemon.run("service restart web").err()).contains("\nUse: muster service update --force SERVICE\n");
+        assertThat(daemon.run("service scael web=1").err()).contains("\nDid you mean \"scale\"?\n");
+        assertThat(daemon.run("service create --memory-swap 1g x").err())
+                .startsWith("--memory-swap is not supported yet\n");
     }
 
     @Test
@@ -186,7 +180,7 @@ class ServiceCreateTest {
                 message(
                         "tasks { slot: 1 node_id: \"n\" desired_state: TASK_RUNNING status { state: TASK_RUNNING } }",
                         ListTasksResponse.class));
-        Run run = run("service create nginx");
+        Run run = daemon.run("service create nginx");
         assertThat(run.status()).isZero();
         assertThat(run.out()).isEqualTo("""
             sid
@@ -205,6 +199,6 @@ class ServiceCreateTest {
                         "filters { key: \"service\" values: \"sid\" } filters { key: \"_up-to-date\" values: \"true\""
                                 + " }",
                         ListTasksRequest.class));
-        assertThat(run("service create -q nginx").out()).isEqualTo("sid\n");
+        assertThat(daemon.run("service create -q nginx").out()).isEqualTo("sid\n");
     }
 }

@@ -7,19 +7,15 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceResponse;
 import dev.muster.api.ServiceHistoryResponse;
 import dev.muster.api.UpdateServiceResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ServiceHistoryTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start()
             .on(
                     ControlCalls.getService(),
                     message("service { id: \"sid\" meta { version: 7 } }", GetServiceResponse.class));
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     @Test
     void showsEachRevisionWithItsChanges() {
@@ -32,13 +28,13 @@ class ServiceHistoryTest {
             versions { revision: 1 created_at { seconds: 1772359200 } }
             """, ServiceHistoryResponse.class));
 
-        assertThat(Run.of(daemon, "service history web").out()).isEqualTo("""
+        assertThat(daemon.run("service history web").out()).isEqualTo("""
             revision 2 (current), About an hour ago, by ann from 10.0.0.7
                 ~ image: nginx:1 -> nginx:2
                 + environment.KEY
             revision 1, 2 hours ago
             """);
-        assertThat(Run.of(daemon, "service history --format {{.Revision}}|{{.User}} web")
+        assertThat(daemon.run("service history --format {{.Revision}}|{{.User}} web")
                         .out())
                 .isEqualTo("2|ann\n1|\n");
     }
@@ -47,7 +43,7 @@ class ServiceHistoryTest {
     void rollbackNamesTheRevision() {
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
 
-        assertThat(Run.of(daemon, "service rollback --detach --to 3 web").out()).isEqualTo("web\n");
+        assertThat(daemon.run("service rollback --detach --to 3 web").out()).isEqualTo("web\n");
         var sent = daemon.sent(ControlCalls.updateService());
         assertThat(sent.getRollback()).isTrue();
         assertThat(sent.getToRevision()).isEqualTo(3);
@@ -58,7 +54,7 @@ class ServiceHistoryTest {
         daemon.refuse(
                 ControlCalls.updateService(), 400, "failed_precondition", "service s does not have a previous spec");
 
-        assertThat(Run.of(daemon, "service rollback web")).isEqualTo(new Run(1, "", """
+        assertThat(daemon.run("service rollback web")).isEqualTo(new Run(1, "", """
             Error response from daemon: service s does not have a previous spec
             To return to an earlier revision: `muster service rollback --to REVISION web`. `muster service history web` lists them.
             """));

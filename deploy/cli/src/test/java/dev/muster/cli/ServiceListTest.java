@@ -7,22 +7,14 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceListTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     @Test
     void listShowsModesReplicasAndPorts() {
@@ -33,7 +25,8 @@ class ServiceListTest {
             counts { key: "bbbbbbbbbbbbbbbbbbbbbbbbb" value { running: 2 desired: 3 } }
             counts { key: "ccccccccccccccccccccccccc" value { running: 1 desired: 1 completed: 2 } }
             """, ListServicesResponse.class));
-        assertThat(run("service ls --filter label=a --filter label=b").out()).isEqualTo("""
+        assertThat(daemon.run("service ls --filter label=a --filter label=b").out())
+                .isEqualTo("""
             ID             NAME      MODE             REPLICAS               IMAGE     PORTS
             cccccccccccc   job       replicated job   1/1 (2/5 completed)             \s
             aaaaaaaaaaaa   web9      global           0/0                    x        \s
@@ -42,9 +35,10 @@ class ServiceListTest {
         assertThat(daemon.sent(ControlCalls.listServices()))
                 .isEqualTo(
                         message("filters { key: \"label\" values: \"a\" values: \"b\" }", ListServicesRequest.class));
-        assertThat(run("service ls -q").out()).isEqualTo("cccccccccccc\naaaaaaaaaaaa\nbbbbbbbbbbbb\n");
-        assertThat(run("service ls --format {{.Name}}={{.Replicas}}").out()).startsWith("job=1/1 (2/5 completed)\n");
-        assertThat(run("service ls --format {{.Bogus}}").status()).isEqualTo(64);
+        assertThat(daemon.run("service ls -q").out()).isEqualTo("cccccccccccc\naaaaaaaaaaaa\nbbbbbbbbbbbb\n");
+        assertThat(daemon.run("service ls --format {{.Name}}={{.Replicas}}").out())
+                .startsWith("job=1/1 (2/5 completed)\n");
+        assertThat(daemon.run("service ls --format {{.Bogus}}").status()).isEqualTo(64);
     }
 
     @Test
@@ -55,7 +49,7 @@ class ServiceListTest {
             counts { key: "a" value { running: 1 desired: 2 } }
             counts { key: "b" value { running: 1 desired: 1 } }
             """, ListServicesResponse.class));
-        assertThat(run("service ls --format {{.Name}}={{.Replicas}}").out())
+        assertThat(daemon.run("service ls --format {{.Name}}={{.Replicas}}").out())
                 .isEqualTo("api=1/2 (update paused)\ndb=1/1\n");
     }
 
@@ -86,7 +80,7 @@ class ServiceListTest {
                     + ++created + " } } status { err: 'e' state: TASK_" + state + " } } ");
         }
         daemon.on(ControlCalls.listTasks(), message(tasks.toString(), ListTasksResponse.class));
-        assertThat(run("service ls --format {{.Replicas}}").out()).isEqualTo(replicas + "\n");
+        assertThat(daemon.run("service ls --format {{.Replicas}}").out()).isEqualTo(replicas + "\n");
     }
 
     @Test
@@ -101,6 +95,6 @@ class ServiceListTest {
             tasks { service_id: 'a' slot: 2 revision: 1 desired_state: TASK_RUNNING status { state: TASK_RUNNING } }
             tasks { service_id: 'a' slot: 2 revision: 2 desired_state: TASK_SHUTDOWN status { state: TASK_REJECTED } }
             """, ListTasksResponse.class));
-        assertThat(run("service ls --format {{.Replicas}}").out()).isEqualTo("2/2 (1 not updated)\n");
+        assertThat(daemon.run("service ls --format {{.Replicas}}").out()).isEqualTo("2/2 (1 not updated)\n");
     }
 }

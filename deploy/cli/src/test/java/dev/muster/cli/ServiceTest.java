@@ -21,22 +21,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     private static final String CURRENT = """
         id: "sid" meta { version: 9 }
@@ -74,18 +66,20 @@ class ServiceTest {
     @Test
     void psShowsTheNewestTaskOfASlotFirst() {
         tasks();
-        assertThat(run("service ps web")).isEqualTo(new Run(0, """
+        assertThat(daemon.run("service ps web")).isEqualTo(new Run(0, """
             ID             NAME        IMAGE     NODE      DESIRED STATE   CURRENT STATE                ERROR                                             PORTS
             t1aaaaaaaaaa   web.1       nginx:1   alpha     Running         Running about a minute ago                                                     *:8080->80/tcp
             t0aaaaaaaaaa    \\_ web.1   nginx:1   alpha     Shutdown        Failed about an hour ago     "task: non-zero exit (137): killed by somebody"  \s
             """, ""));
-        assertThat(run("service ps --no-trunc --no-resolve --format {{.Name}}_{{.Node}}_{{.Image}}_{{.Error}} web")
+        assertThat(daemon.run(
+                                "service ps --no-trunc --no-resolve --format {{.Name}}_{{.Node}}_{{.Image}}_{{.Error}} web")
                         .out())
                 .isEqualTo("""
                     sid.1 n1 nginx:1@sha256:0\s
                     sid.1 n1 nginx:1@sha256:0 "task: non-zero exit (137): killed by somebody"
                     """);
-        assertThat(run("service ps -q web").out()).isEqualTo("t1aaaaaaaaaaaaaaaaaaaaaaa\nt0aaaaaaaaaaaaaaaaaaaaaaa\n");
+        assertThat(daemon.run("service ps -q web").out())
+                .isEqualTo("t1aaaaaaaaaaaaaaaaaaaaaaa\nt0aaaaaaaaaaaaaaaaaaaaaaa\n");
     }
 
     @Test
@@ -95,14 +89,14 @@ class ServiceTest {
             tasks { slot: 1 placement_note: "empty volume db" }
             tasks { slot: 2 placement_note: "empty volume db" status { err: "no such file" } }
             """, ListTasksResponse.class));
-        assertThat(run("service ps --no-resolve --format {{.Error}} db").out())
+        assertThat(daemon.run("service ps --no-resolve --format {{.Error}} db").out())
                 .isEqualTo("\"empty volume db\"\n\"no such file\"\n");
     }
 
     @Test
     void psNamesServicesThatAreMissing() {
         daemon.refuse(ControlCalls.getService(), 404, "not_found", "service gone not found");
-        assertThat(run("service ps gone")).isEqualTo(new Run(1, "", "no such service: gone\n"));
+        assertThat(daemon.run("service ps gone")).isEqualTo(new Run(1, "", "no such service: gone\n"));
     }
 
     @Test
@@ -112,7 +106,7 @@ class ServiceTest {
                 request -> request.read(RemoveServiceRequest.parser()).getId().equals("bad")
                         ? FakeDaemon.refusal(404, "not_found", "service bad not found")
                         : FakeDaemon.ok("application/proto", new byte[0]));
-        assertThat(run("service remove a bad b"))
+        assertThat(daemon.run("service remove a bad b"))
                 .isEqualTo(new Run(1, "a\nb\n", "Error response from daemon: service bad not found\n"));
     }
 
@@ -127,7 +121,7 @@ class ServiceTest {
                     messages { context { service_id: "sid" task_id: "t1aaaaaaaaaaaaaaaaaaaaaaa" node_id: "n1" } stream: LOG_STDERR line: "oops" }
                     """, ServiceLogsResponse.class),
                 message("warning: \"node n9 is not available\"", ServiceLogsResponse.class));
-        Run run = run("service logs --tail 5 --since 2026-01-01T00:00:00Z web");
+        Run run = daemon.run("service logs --tail 5 --since 2026-01-01T00:00:00Z web");
         assertThat(run.out()).isEqualTo("web.1.t1aaaaaaaaaa@alpha    | hello\n");
         assertThat(run.err())
                 .isEqualTo("web.1.t1aaaaaaaaaa@alpha    | oops\n"
@@ -141,10 +135,10 @@ class ServiceTest {
                 .build();
         assertThat(daemon.request(ControlCalls.serviceLogs()).body().substring(5))
                 .isEqualTo(request.toByteString());
-        assertThat(run("service logs -t --details --no-task-ids --no-resolve web")
+        assertThat(daemon.run("service logs -t --details --no-task-ids --no-resolve web")
                         .out())
                 .isEqualTo("1970-01-01T00:00:01.000000005Z sid.1@n1    | a=1,b=2 hello\n");
-        assertThat(run("service logs --raw web").out()).isEqualTo("hello\n");
+        assertThat(daemon.run("service logs --raw web").out()).isEqualTo("hello\n");
     }
 
     @Test
@@ -158,7 +152,7 @@ class ServiceTest {
                     messages { line: "a\\n" near: true apart: true } messages { line: "hit\\n" }
                     messages { line: "hit again\\n" apart: true }
                     """, ServiceLogsResponse.class));
-        assertThat(run("service logs --raw -g hit --context 1 --until 2026-01-01T00:00:00Z web"))
+        assertThat(daemon.run("service logs --raw -g hit --context 1 --until 2026-01-01T00:00:00Z web"))
                 .isEqualTo(new Run(0, "a\nhit\n--\nhit again\n", ""));
         assertThat(daemon.request(ControlCalls.serviceLogs()).body().substring(5))
                 .isEqualTo(ServiceLogsRequest.newBuilder()
@@ -176,9 +170,9 @@ class ServiceTest {
         tasks();
         daemon.stream(
                 ControlCalls.serviceLogs(), "{}", message("messages { line: \"x\\n\" }", ServiceLogsResponse.class));
-        assertThat(run("service logs --raw --grep hit web").err()).contains("earlier version");
-        assertThat(run("service logs --context 1 web").err()).contains("add --grep");
-        assertThat(run("service logs -f --until 5m web").err()).contains("exclude each other");
+        assertThat(daemon.run("service logs --raw --grep hit web").err()).contains("earlier version");
+        assertThat(daemon.run("service logs --context 1 web").err()).contains("add --grep");
+        assertThat(daemon.run("service logs -f --until 5m web").err()).contains("exclude each other");
     }
 
     /** On a terminal both streams end in one place. */
@@ -225,15 +219,15 @@ class ServiceTest {
                                         .toByteArray())
                         : FakeDaemon.refusal(404, "not_found", "no such task"));
         daemon.stream(ControlCalls.serviceLogs(), "{}");
-        assertThat(run("service logs " + name).status()).isZero();
+        assertThat(daemon.run("service logs " + name).status()).isZero();
         assertThat(daemon.request(ControlCalls.serviceLogs()).body().toStringUtf8())
                 .contains(tasks.split(" "));
-        assertThat(run("service logs web.9")).isEqualTo(new Run(1, "", "no such task or service: web.9\n"));
+        assertThat(daemon.run("service logs web.9")).isEqualTo(new Run(1, "", "no such task or service: web.9\n"));
     }
 
     @Test
     void aNumberOfCpusIsADecimal() {
-        assertThat(run("service create --limit-cpu 500m nginx").err())
+        assertThat(daemon.run("service create --limit-cpu 500m nginx").err())
                 .startsWith("invalid argument \"500m\" for \"--limit-cpu\" flag: failed to parse 500m as a rational"
                         + " number (expected a decimal such as 0.5)");
     }
@@ -242,15 +236,15 @@ class ServiceTest {
     void logsOfATaskAndOfNothing() {
         daemon.refuse(ControlCalls.getService(), 404, "not_found", "service t not found");
         daemon.refuse(ControlCalls.getTask(), 404, "not_found", "task t not found");
-        assertThat(run("service logs t")).isEqualTo(new Run(1, "", "no such task or service: t\n"));
+        assertThat(daemon.run("service logs t")).isEqualTo(new Run(1, "", "no such task or service: t\n"));
         daemon.on(
                 ControlCalls.getTask(),
                 message("task { id: \"tid\" } revision { task { container { tty: true } } }", GetTaskResponse.class));
-        assertThat(run("service logs t").err()).isEqualTo("tty service logs only supported with --raw\n");
+        assertThat(daemon.run("service logs t").err()).isEqualTo("tty service logs only supported with --raw\n");
         daemon.stream(ControlCalls.serviceLogs(), "{}");
-        assertThat(run("service logs --raw t").status()).isZero();
-        assertThat(run("service logs --raw --tail x t").err()).startsWith("invalid --tail \"x\"");
-        assertThat(run("service logs --raw --since x t").err()).startsWith("invalid value for \"since\": \"x\"");
+        assertThat(daemon.run("service logs --raw t").status()).isZero();
+        assertThat(daemon.run("service logs --raw --tail x t").err()).startsWith("invalid --tail \"x\"");
+        assertThat(daemon.run("service logs --raw --since x t").err()).startsWith("invalid value for \"since\": \"x\"");
     }
 
     @Test
@@ -261,7 +255,7 @@ class ServiceTest {
                 message(
                         "networks { id: \"net1\" spec { annotations { name: \"front\" } } }",
                         dev.muster.api.ListNetworksResponse.class));
-        assertThat(run("service inspect --pretty web").out()).isEqualTo("""
+        assertThat(daemon.run("service inspect --pretty web").out()).isEqualTo("""
 
             ID:	sid
             Name:	web
@@ -302,8 +296,9 @@ class ServiceTest {
             Endpoint Mode:	vip
             """);
         daemon.json("/services/web?insertDefaults=true", "{\"ID\":\"sid\"}");
-        assertThat(run("service inspect --format {{.ID}} web").out()).isEqualTo("sid\n");
-        assertThat(run("service inspect --pretty --format x web").status()).isEqualTo(1);
+        assertThat(daemon.run("service inspect --format {{.ID}} web").out()).isEqualTo("sid\n");
+        assertThat(daemon.run("service inspect --pretty --format x web").status())
+                .isEqualTo(1);
     }
 
     @Test
@@ -312,7 +307,7 @@ class ServiceTest {
             daemon.on(
                     ControlCalls.getService(),
                     message("service { spec { " + mode + " {} } }", GetServiceResponse.class));
-            assertThat(run("service inspect --pretty job").out())
+            assertThat(daemon.run("service inspect --pretty job").out())
                     .contains("Job")
                     .doesNotContain("UpdateConfig", "RollbackConfig");
         }

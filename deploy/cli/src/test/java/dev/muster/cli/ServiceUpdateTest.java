@@ -13,23 +13,15 @@ import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServiceUpdateTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     private static final String CURRENT = """
         id: "sid" meta { version: 9 }
@@ -61,7 +53,7 @@ class ServiceUpdateTest {
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
         daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
         daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
-        Run run = run("service rollback web");
+        Run run = daemon.run("service rollback web");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("service update paused: why\n");
         assertThat(daemon.sent(ControlCalls.updateService()))
@@ -77,7 +69,7 @@ class ServiceUpdateTest {
                         "application/proto",
                         message("network { id: \"net1\" }", GetNetworkResponse.class)
                                 .toByteArray()));
-        assertThat(run("service update -d " + flags + " web")).isEqualTo(new Run(0, "web\n", ""));
+        assertThat(daemon.run("service update -d " + flags + " web")).isEqualTo(new Run(0, "web\n", ""));
         UpdateServiceRequest request = daemon.sent(ControlCalls.updateService());
         assertThat(request.getId()).isEqualTo("sid");
         assertThat(request.getVersion()).isEqualTo(9);
@@ -170,15 +162,15 @@ class ServiceUpdateTest {
                         "service { spec { global {} task { networks { target: \"net1\" } } } }",
                         GetServiceResponse.class));
         daemon.on(ControlCalls.getNetwork(), message("network { id: \"net1\" }", GetNetworkResponse.class));
-        assertThat(run("service update --replicas 3 web").err())
+        assertThat(daemon.run("service update --replicas 3 web").err())
                 .isEqualTo("replicas can only be used with replicated mode\n");
-        assertThat(run("service update --network-add front web").err())
+        assertThat(daemon.run("service update --network-add front web").err())
                 .isEqualTo("service is already attached to network front\n");
-        assertThat(run("service update --generic-resource-rm gpu web").err())
+        assertThat(daemon.run("service update --generic-resource-rm gpu web").err())
                 .isEqualTo("could not find generic-resource `gpu` to remove it\n");
-        assertThat(run("service update --rollback --image x web").err())
+        assertThat(daemon.run("service update --rollback --image x web").err())
                 .isEqualTo("other flags may not be combined with --rollback\n");
-        assertThat(run("service update --mount-add target=/a --mount-add target=/a web")
+        assertThat(daemon.run("service update --mount-add target=/a --mount-add target=/a web")
                         .err())
                 .isEqualTo("duplicate mount target\n");
     }
@@ -191,7 +183,7 @@ class ServiceUpdateTest {
                         "service {" + CURRENT.replace("published_port: 80", "published_port: 8085") + "}",
                         GetServiceResponse.class));
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
-        assertThat(run("service update -d --publish-rm 8085 web").err())
+        assertThat(daemon.run("service update -d --publish-rm 8085 web").err())
                 .isEqualTo("warning: --publish-rm 8085 removes nothing: port 8085 is published for the container's port"
                         + " 80, so use --publish-rm 80\n");
     }
@@ -211,7 +203,7 @@ class ServiceUpdateTest {
     void warnsWhenARemovalMatchesNothing(String flag, String there) {
         daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
-        assertThat(run("service update -d " + flag + " web"))
+        assertThat(daemon.run("service update -d " + flag + " web"))
                 .isEqualTo(
                         new Run(0, "web\n", "warning: " + flag + " removes nothing: the service has " + there + "\n"));
     }
@@ -233,7 +225,7 @@ class ServiceUpdateTest {
         daemon.on(
                 ControlCalls.listServices(),
                 message("services { spec { annotations { name: \"shop_redis\" } } }", ListServicesResponse.class));
-        assertThat(run("service " + command).err()).contains("; did you mean \"shop_redis\"?");
+        assertThat(daemon.run("service " + command).err()).contains("; did you mean \"shop_redis\"?");
     }
 
     @Test
@@ -253,7 +245,8 @@ class ServiceUpdateTest {
             default -> FakeDaemon.refusal(404, "not_found", "service gone not found");
         });
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
-        assertThat(run("service scale -d gone=1 web=4 all=2 web=x")).isEqualTo(new Run(1, "web scaled to 4\n", """
+        assertThat(daemon.run("service scale -d gone=1 web=4 all=2 web=x"))
+                .isEqualTo(new Run(1, "web scaled to 4\n", """
             gone: Error response from daemon: service gone not found
             all: scale can only be used with replicated or replicated-job mode
             web: invalid replicas value x: expected a whole number from 0 on
@@ -263,7 +256,7 @@ class ServiceUpdateTest {
                         .getReplicated()
                         .getReplicas())
                 .isEqualTo(4);
-        assertThat(run("service scale web").err())
+        assertThat(daemon.run("service scale web").err())
                 .startsWith("invalid scale specifier 'web'.\nSee 'muster service scale --help'.\n");
     }
 
@@ -277,7 +270,7 @@ class ServiceUpdateTest {
         daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
         daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
         daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
-        Run run = run("service scale web=4 api=x");
+        Run run = daemon.run("service scale web=4 api=x");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("""
             api: invalid replicas value x: expected a whole number from 0 on

@@ -13,7 +13,7 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.ServiceLogsResponse;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,17 +21,13 @@ class StackDiffTest {
 
     private static final String FILE = "services: {web: {image: nginx}}";
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @BeforeEach
     void aManager() {
         daemon.on(NodeCalls.nodeInfo(), message("control_available: true", NodeInfoResponse.class));
         daemon.on(ControlCalls.listServices(), ListServicesResponse.getDefaultInstance());
-    }
-
-    @AfterEach
-    void stop() {
-        daemon.close();
     }
 
     private void answers(String actions) {
@@ -65,7 +61,7 @@ class StackDiffTest {
             actions { action: CREATE kind: KIND_SERVICE name: "s_job" tasks { started: 2 waits_for: "s_db" } }
             warnings: "w"
             """.formatted(digest));
-        assertThat(Run.of(daemon, "stack diff -c - s", FILE)).isEqualTo(new Run(1, """
+        assertThat(daemon.run("stack diff -c - s", FILE)).isEqualTo(new Run(1, """
             ~ config s_conf
                 ~ content: 1 bytes -> 2 bytes
             ~ service s_web
@@ -104,23 +100,22 @@ class StackDiffTest {
             "Tasks":{"Restarted":1,"Started":0,"Stopped":0,"WaitFor":[],"Order":["s_web.1"],"Parallelism":1,"Delay":"0s","StartFirst":false}}
             {"Action":"create","Kind":"network","Name":"s_net","Changes":[]}
             """.replace("\\\n", "");
-        assertThat(Run.of(daemon, "stack diff --format json -c - s", FILE)).isEqualTo(new Run(1, lines, ""));
-        assertThat(Run.of(daemon, "stack deploy --dry-run --format json -c - s", FILE))
+        assertThat(daemon.run("stack diff --format json -c - s", FILE)).isEqualTo(new Run(1, lines, ""));
+        assertThat(daemon.run("stack deploy --dry-run --format json -c - s", FILE))
                 .isEqualTo(new Run(0, lines, ""));
     }
 
     @Test
     void exitCodesAreThoseOfDiff() {
         answers("actions { action: UNCHANGED kind: KIND_SERVICE name: \"s_web\" }");
-        assertThat(Run.of(daemon, "stack diff -c - s", FILE)).isEqualTo(new Run(0, "", ""));
-        assertThat(Run.of(daemon, "stack deploy --dry-run -c - s", FILE))
+        assertThat(daemon.run("stack diff -c - s", FILE)).isEqualTo(new Run(0, "", ""));
+        assertThat(daemon.run("stack deploy --dry-run -c - s", FILE))
                 .isEqualTo(new Run(0, "Nothing would change\n", ""));
-        assertThat(Run.of(daemon, "stack diff -c - s", "services: 1").status()).isEqualTo(2);
-        assertThat(Run.of(daemon, "stack diff -c -", FILE).status()).isEqualTo(2);
+        assertThat(daemon.run("stack diff -c - s", "services: 1").status()).isEqualTo(2);
+        assertThat(daemon.run("stack diff -c -", FILE).status()).isEqualTo(2);
         daemon.refuse(ControlCalls.applyStack(), 500, "internal", "no leader");
-        assertThat(Run.of(daemon, "stack diff -c - s", FILE).status()).isEqualTo(2);
-        assertThat(Run.of(daemon, "stack diff --help").out())
-                .contains("Exit codes:\n  0    a deploy would change nothing");
+        assertThat(daemon.run("stack diff -c - s", FILE).status()).isEqualTo(2);
+        assertThat(daemon.run("stack diff --help").out()).contains("Exit codes:\n  0    a deploy would change nothing");
     }
 
     /** A stack whose only service has this status and these tasks. */
@@ -130,7 +125,7 @@ class StackDiffTest {
                 ControlCalls.getService(), message("service { id: \"w\" " + service + " }", GetServiceResponse.class));
         daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
         daemon.on(ControlCalls.listTasks(), message(tasks, ListTasksResponse.class));
-        return Run.of(daemon, "stack deploy -q " + flags + " -c - s", FILE);
+        return daemon.run("stack deploy -q " + flags + " -c - s", FILE);
     }
 
     @Test
@@ -172,7 +167,7 @@ class StackDiffTest {
                 _ -> asked.incrementAndGet() <= 2
                         ? FakeDaemon.refusal(503, "unavailable", "no leader")
                         : FakeDaemon.ok("application/proto", new byte[0]));
-        assertThat(Run.of(daemon, "stack deploy -q --detach=false -c - s", FILE).status())
+        assertThat(daemon.run("stack deploy -q --detach=false -c - s", FILE).status())
                 .isZero();
         assertThat(asked.get()).isGreaterThan(2);
     }

@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,15 +37,11 @@ class StackTest {
           c: {file: ./c.txt}
         """;
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @TempDir
     private Path directory;
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     private Run run(String line) {
         return run(line, "");

@@ -25,7 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,12 +38,8 @@ class SwarmAndNodeTest {
         }
         """;
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     private void aCluster() {
         daemon.on(
@@ -59,8 +55,7 @@ class SwarmAndNodeTest {
     void initStartsAClusterAndSaysHowToJoinIt() {
         aCluster();
         daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
-        Run run = Run.of(
-                daemon,
+        Run run = daemon.run(
                 "swarm init --advertise-addr 10.0.0.1 --task-history-limit 2 --availability drain --default-addr-pool"
                         + " 10.9.0.0/16");
         assertThat(run).isEqualTo(new Run(0, """
@@ -87,7 +82,7 @@ class SwarmAndNodeTest {
                 400,
                 "invalid_argument",
                 "could not choose an IP address to advertise since this system has multiple addresses");
-        assertThat(Run.of(daemon, "swarm init"))
+        assertThat(daemon.run("swarm init"))
                 .isEqualTo(new Run(
                         1,
                         "",
@@ -97,18 +92,18 @@ class SwarmAndNodeTest {
 
     @Test
     void initRefusesWhatItDoesNotUnderstand() {
-        assertThat(Run.of(daemon, "swarm init --availability x").err())
+        assertThat(daemon.run("swarm init --availability x").err())
                 .isEqualTo("invalid availability \"x\", only active, pause and drain are supported\n");
-        assertThat(Run.of(daemon, "swarm init --default-addr-pool 10.0.0.0/40").err())
+        assertThat(daemon.run("swarm init --default-addr-pool 10.0.0.0/40").err())
                 .startsWith("invalid argument \"10.0.0.0/40\" for \"--default-addr-pool\" flag: invalid CIDR address");
-        assertThat(Run.of(daemon, "swarm init --data-path-port 80").err()).contains("1024 to 49151");
+        assertThat(daemon.run("swarm init --data-path-port 80").err()).contains("1024 to 49151");
         assertThat(daemon.requests()).isEmpty();
     }
 
     @Test
     void joinSaysAsWhat() {
         daemon.on(NodeCalls.join(), message("role: ROLE_WORKER", JoinResponse.class));
-        assertThat(Run.of(daemon, "swarm join --token T 10.0.0.1:2377"))
+        assertThat(daemon.run("swarm join --token T 10.0.0.1:2377"))
                 .isEqualTo(new Run(0, "This node joined a swarm as a worker.\n", ""));
         assertThat(daemon.sent(NodeCalls.join()))
                 .isEqualTo(message(
@@ -119,7 +114,7 @@ class SwarmAndNodeTest {
     @Test
     void joinTokenFailsForARoleThatGetsNone() {
         daemon.on(ControlCalls.getCluster(), GetClusterResponse.getDefaultInstance());
-        assertThat(Run.of(daemon, "swarm join-token worker"))
+        assertThat(daemon.run("swarm join-token worker"))
                 .isEqualTo(new Run(1, "", "reading a join token needs the role admin\n"));
     }
 
@@ -127,24 +122,24 @@ class SwarmAndNodeTest {
     void joinTokenShowsAndRotates() {
         aCluster();
         daemon.on(ControlCalls.updateCluster(), UpdateClusterResponse.getDefaultInstance());
-        assertThat(Run.of(daemon, "swarm join-token -q manager").out()).isEqualTo("MT\n");
-        assertThat(Run.of(daemon, "swarm join-token worker").out()).isEqualTo("""
+        assertThat(daemon.run("swarm join-token -q manager").out()).isEqualTo("MT\n");
+        assertThat(daemon.run("swarm join-token worker").out()).isEqualTo("""
             To add a worker to this swarm, run the following command:
 
                 muster swarm join --token WT 10.0.0.1:2377
 
             """);
-        assertThat(Run.of(daemon, "swarm join-token --rotate worker").out())
+        assertThat(daemon.run("swarm join-token --rotate worker").out())
                 .startsWith("Successfully rotated worker join token.\n\nTo add a worker");
         assertThat(daemon.sent(ControlCalls.updateCluster()))
                 .isEqualTo(message("version: 3 rotate_worker_token: true", UpdateClusterRequest.class));
-        assertThat(Run.of(daemon, "swarm join-token boss")).isEqualTo(new Run(1, "", "unknown role boss\n"));
+        assertThat(daemon.run("swarm join-token boss")).isEqualTo(new Run(1, "", "unknown role boss\n"));
     }
 
     @Test
     void leave() {
         daemon.on(NodeCalls.leave(), LeaveResponse.getDefaultInstance());
-        assertThat(Run.of(daemon, "swarm leave -f").out()).isEqualTo("Node left the swarm.\n");
+        assertThat(daemon.run("swarm leave -f").out()).isEqualTo("Node left the swarm.\n");
         assertThat(daemon.sent(NodeCalls.leave()).getForce()).isTrue();
     }
 
@@ -156,7 +151,7 @@ class SwarmAndNodeTest {
             nodes { id: "n1" description { hostname: "b9" engine_version: "0.1" } status { state: NODE_READY } manager_status { leader: true } }
             nodes { id: "n3" description { hostname: "a" } status { state: NODE_READY } manager_status { reachability: REACHABILITY_REACHABLE } }
             """, ListNodesResponse.class));
-        assertThat(Run.of(daemon, "node ls -f role=manager").out()).isEqualTo("""
+        assertThat(daemon.run("node ls -f role=manager").out()).isEqualTo("""
             ID                            HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION
             n3                            a          Ready     Active         Reachable\s\s\s\s\s\s\s\s
             n1 *                          b9         Ready     Active         Leader           0.1
@@ -164,8 +159,8 @@ class SwarmAndNodeTest {
             """);
         assertThat(daemon.sent(ControlCalls.listNodes()))
                 .isEqualTo(message("filters { key: \"role\" values: \"manager\" }", ListNodesRequest.class));
-        assertThat(Run.of(daemon, "node list -q").out()).isEqualTo("n3\nn1\nn2aaaaaaaaaaaaaaaaaaaaaaa\n");
-        assertThat(Run.of(daemon, "node ls --format {{.Hostname}}:{{.Self}}").out())
+        assertThat(daemon.run("node list -q").out()).isEqualTo("n3\nn1\nn2aaaaaaaaaaaaaaaaaaaaaaa\n");
+        assertThat(daemon.run("node ls --format {{.Hostname}}:{{.Self}}").out())
                 .isEqualTo("a:false\nb9:true\nb10:false\n");
     }
 
@@ -177,11 +172,10 @@ class SwarmAndNodeTest {
         var behind = nodes.addNodesBuilder().mergeFrom(SampleCluster.node().build());
         behind.getDescriptionBuilder().setHostname("old").setCertificateIssuerPublicKey("another");
         daemon.on(ControlCalls.listNodes(), nodes.build());
-        assertThat(Run.of(daemon, "node ls --format {{.Hostname}}:{{.TLSStatus}}")
-                        .out())
+        assertThat(daemon.run("node ls --format {{.Hostname}}:{{.TLSStatus}}").out())
                 .isEqualTo("alpha:Ready\nnew:Unknown\nold:Needs Rotation\n");
-        assertThat(Run.of(daemon, "node ls --format json").out()).contains("\"TLSStatus\":\"Needs Rotation\"");
-        assertThat(Run.of(daemon, "node inspect --pretty self").out())
+        assertThat(daemon.run("node ls --format json").out()).contains("\"TLSStatus\":\"Needs Rotation\"");
+        assertThat(daemon.run("node inspect --pretty self").out())
                 .contains(" Issuer Public Key:\t" + SampleCluster.ROOT_KEY + "\n");
     }
 
@@ -189,33 +183,32 @@ class SwarmAndNodeTest {
     void nodeUpdateChangesLabelsAndAvailability() {
         aCluster();
         daemon.on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance());
-        Run run = Run.of(
-                daemon, "node update --label-add environment=production --label-rm old --availability pause alpha");
+        Run run =
+                daemon.run("node update --label-add environment=production --label-rm old --availability pause alpha");
         assertThat(run).isEqualTo(new Run(0, "alpha\n", ""));
         assertThat(daemon.sent(ControlCalls.updateNode())).isEqualTo(message("""
             id: "n1" version: 7
             spec { role: ROLE_MANAGER availability: AVAILABILITY_PAUSE annotations { labels { key: "environment" value: "production" } } }
             """, UpdateNodeRequest.class));
-        assertThat(Run.of(daemon, "node update --label-rm bogus alpha").err())
+        assertThat(daemon.run("node update --label-rm bogus alpha").err())
                 .isEqualTo("key bogus doesn't exist in node's labels\n");
-        assertThat(Run.of(daemon, "node update --role boss alpha").err())
+        assertThat(daemon.run("node update --role boss alpha").err())
                 .isEqualTo("invalid role \"boss\", only worker and manager are supported\n");
-        assertThat(Run.of(daemon, "node update --role manager alpha").status()).isZero();
+        assertThat(daemon.run("node update --role manager alpha").status()).isZero();
     }
 
     @Test
     void rolesAreChangedByPromotionDemotionAndUpdate() {
         aCluster();
         daemon.on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance());
-        assertThat(Run.of(daemon, "node promote alpha").out()).isEqualTo("Node n1 is already a manager.\n");
-        assertThat(Run.of(daemon, "node demote alpha"))
-                .isEqualTo(new Run(0, "Manager alpha demoted in the swarm.\n", ""));
+        assertThat(daemon.run("node promote alpha").out()).isEqualTo("Node n1 is already a manager.\n");
+        assertThat(daemon.run("node demote alpha")).isEqualTo(new Run(0, "Manager alpha demoted in the swarm.\n", ""));
         assertThat(daemon.sent(ControlCalls.updateNode()).getSpec().getRole()).isEqualTo(NodeRole.ROLE_WORKER);
-        assertThat(Run.of(daemon, "node update --role worker alpha").out()).isEqualTo("alpha\n");
+        assertThat(daemon.run("node update --role worker alpha").out()).isEqualTo("alpha\n");
 
         daemon.on(ControlCalls.getNode(), message(NODE.replace("ROLE_MANAGER", "ROLE_WORKER"), GetNodeResponse.class));
-        assertThat(Run.of(daemon, "node demote alpha").out()).isEqualTo("Node n1 is already a worker.\n");
-        assertThat(Run.of(daemon, "node promote alpha"))
+        assertThat(daemon.run("node demote alpha").out()).isEqualTo("Node n1 is already a worker.\n");
+        assertThat(daemon.run("node promote alpha"))
                 .isEqualTo(new Run(0, "Node alpha promoted to a manager in the swarm.\n", ""));
     }
 
@@ -233,10 +226,10 @@ class SwarmAndNodeTest {
                     : FakeDaemon.refusal(500, "unknown", "update out of sequence");
         });
 
-        assertThat(Run.of(daemon, "node update --label-add a=b alpha")).isEqualTo(new Run(0, "alpha\n", ""));
+        assertThat(daemon.run("node update --label-add a=b alpha")).isEqualTo(new Run(0, "alpha\n", ""));
 
         daemon.refuse(ControlCalls.updateNode(), 500, "unknown", "update out of sequence");
-        assertThat(Run.of(daemon, "node update --label-add a=b alpha").err()).contains("update out of sequence");
+        assertThat(daemon.run("node update --label-add a=b alpha").err()).contains("update out of sequence");
     }
 
     @Test
@@ -246,7 +239,7 @@ class SwarmAndNodeTest {
                 request -> request.read(RemoveNodeRequest.parser()).getId().equals("bad")
                         ? FakeDaemon.refusal(404, "not_found", "node bad not found")
                         : FakeDaemon.ok("application/proto", new byte[0]));
-        assertThat(Run.of(daemon, "node rm --force a bad b"))
+        assertThat(daemon.run("node rm --force a bad b"))
                 .isEqualTo(new Run(1, "a\nb\n", "Error response from daemon: node bad not found\n"));
     }
 
@@ -254,7 +247,7 @@ class SwarmAndNodeTest {
     void nodeInspectPrintsTheDaemonsJson() {
         aCluster();
         daemon.json("/nodes/n1", "{\"ID\":\"n1\",\"Unknown\":[1.50]}");
-        assertThat(Run.of(daemon, "node inspect self").out()).isEqualTo("""
+        assertThat(daemon.run("node inspect self").out()).isEqualTo("""
             [
                 {
                     "ID": "n1",
@@ -264,12 +257,12 @@ class SwarmAndNodeTest {
                 }
             ]
             """);
-        assertThat(Run.of(daemon, "node inspect -f {{.ID}} alpha").out()).isEqualTo("n1\n");
-        assertThat(Run.of(daemon, "node inspect --pretty self").out())
+        assertThat(daemon.run("node inspect -f {{.ID}} alpha").out()).isEqualTo("n1\n");
+        assertThat(daemon.run("node inspect --pretty self").out())
                 .startsWith("ID:\tn1\n")
                 .contains("Hostname:\talpha\n")
                 .contains(" Leader:\tYes\n");
-        assertThat(Run.of(daemon, "node inspect --format {{ self"))
+        assertThat(daemon.run("node inspect --format {{ self"))
                 .isEqualTo(new Run(64, "", "template parsing error: template: unclosed action {{\n"));
     }
 
@@ -278,22 +271,21 @@ class SwarmAndNodeTest {
         daemon.on(NodeCalls.join(), JoinResponse.getDefaultInstance());
         Path file = Files.writeString(directory.resolve("token"), "SWMTKN-1-a-b\n");
 
-        assertThat(Run.of(daemon, "swarm join --token-file " + file + " m:2377").status())
+        assertThat(daemon.run("swarm join --token-file " + file + " m:2377").status())
                 .isZero();
         assertThat(daemon.requests().getLast().read(JoinRequest.parser()).getToken())
                 .isEqualTo("SWMTKN-1-a-b");
-        assertThat(Run.of(daemon, "swarm join --token - m:2377", "SWMTKN-1-c-d\n")
-                        .status())
+        assertThat(daemon.run("swarm join --token - m:2377", "SWMTKN-1-c-d\n").status())
                 .isZero();
         assertThat(daemon.requests().getLast().read(JoinRequest.parser()).getToken())
                 .isEqualTo("SWMTKN-1-c-d");
 
-        assertThat(Run.of(daemon, "swarm join --token-file " + directory + "/no m:2377")
+        assertThat(daemon.run("swarm join --token-file " + directory + "/no m:2377")
                         .err())
                 .contains("no such file");
-        assertThat(Run.of(daemon, "swarm join --token-file - m:2377", "").err())
+        assertThat(daemon.run("swarm join --token-file - m:2377", "").err())
                 .contains("there is no join token in standard input");
-        assertThat(Run.of(daemon, "swarm join --token a --token-file b m:2377").err())
+        assertThat(daemon.run("swarm join --token a --token-file b m:2377").err())
                 .contains("cannot be given together");
     }
 
@@ -304,16 +296,16 @@ class SwarmAndNodeTest {
             nodes { id: "n1" description { hostname: "a" } manager_status { leader: true reachability: REACHABILITY_REACHABLE } }
             nodes { id: "n2" description { hostname: "b" } manager_status { reachability: REACHABILITY_UNREACHABLE } }
             """, ListNodesResponse.class));
-        assertThat(Run.of(daemon, "node ls").err())
+        assertThat(daemon.run("node ls").err())
                 .startsWith("WARNING: manager b (n2) does not answer, and still counts for the majority.")
                 .endsWith("    muster node demote n2 && muster node rm n2\n");
-        assertThat(Run.of(daemon, "node ls -q").err()).isEmpty();
+        assertThat(daemon.run("node ls -q").err()).isEmpty();
 
         daemon.on(NodeCalls.join(), message("role: ROLE_MANAGER", JoinResponse.class));
-        assertThat(Run.of(daemon, "swarm join --token T m:2377").err()).contains("muster node rm n2");
+        assertThat(daemon.run("swarm join --token T m:2377").err()).contains("muster node rm n2");
 
         daemon.raw(ControlCalls.listNodes(), _ -> new byte[0]);
-        var joined = Run.of(daemon, "swarm join --token T m:2377");
+        var joined = daemon.run("swarm join --token T m:2377");
         assertThat(joined.err()).as("what cannot be told is no failure").isEmpty();
         assertThat(joined.status()).isZero();
     }
@@ -327,14 +319,13 @@ class SwarmAndNodeTest {
               hostname: "b" problems { message: "network back: no tunnel" } problems { message: "another" } } }
             """;
         daemon.on(ControlCalls.listNodes(), message(nodes.replace("STATE", "NODE_READY"), ListNodesResponse.class));
-        assertThat(Run.of(daemon, "node ls").out())
+        assertThat(daemon.run("node ls").out())
                 .contains("   PROBLEMS\n")
                 .endsWith("   network back: no tunnel (and 1 more: see node inspect)\n");
-        assertThat(Run.of(daemon, "node ls --format {{.Hostname}}:{{.Problems}}")
-                        .out())
+        assertThat(daemon.run("node ls --format {{.Hostname}}:{{.Problems}}").out())
                 .isEqualTo("a:\nb:network back: no tunnel (and 1 more: see node inspect)\n");
 
         daemon.on(ControlCalls.listNodes(), message(nodes.replace("STATE", "NODE_DOWN"), ListNodesResponse.class));
-        assertThat(Run.of(daemon, "node ls").out()).doesNotContain("PROBLEMS");
+        assertThat(daemon.run("node ls").out()).doesNotContain("PROBLEMS");
     }
 }

@@ -14,7 +14,7 @@ import dev.muster.api.UpdateClusterResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,15 +28,11 @@ class SwarmCaTest {
         -----END CERTIFICATE-----
         """;
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @TempDir
     Path files;
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     private void aCluster() {
         var response = GetClusterResponse.newBuilder();
@@ -59,20 +55,20 @@ class SwarmCaTest {
     @Test
     void caShowsTheRootCertificate() {
         aCluster();
-        assertThat(Run.of(daemon, "swarm ca")).isEqualTo(new Run(0, PEM, ""));
+        assertThat(daemon.run("swarm ca")).isEqualTo(new Run(0, PEM, ""));
         assertThat(daemon.requests()).hasSize(1);
     }
 
     @Test
     void caSaysSoIfThereIsNone() {
         daemon.on(ControlCalls.getCluster(), message("cluster { id: \"c\" }", GetClusterResponse.class));
-        assertThat(Run.of(daemon, "swarm ca").err()).isEqualTo("no CA information available\n");
+        assertThat(daemon.run("swarm ca").err()).isEqualTo("no CA information available\n");
     }
 
     @ParameterizedTest
     @CsvSource({"ca-cert x", "ca-key x", "cert-expiry 2h", "detach", "quiet"})
     void rotationFlagsNeedRotate(String flag) {
-        assertThat(Run.of(daemon, "swarm ca --" + flag).err())
+        assertThat(daemon.run("swarm ca --" + flag).err())
                 .isEqualTo("`--" + flag.replaceFirst(" .*", "")
                         + "` flag requires the `--rotate` flag to update the CA\n");
         assertThat(daemon.requests()).isEmpty();
@@ -81,7 +77,7 @@ class SwarmCaTest {
     @Test
     void rotateAsksForANewRootAndKeepsTheRest() {
         aCluster();
-        assertThat(Run.of(daemon, "swarm ca --rotate -d")).isEqualTo(new Run(0, "", ""));
+        assertThat(daemon.run("swarm ca --rotate -d")).isEqualTo(new Run(0, "", ""));
         assertThat(updated()).isEqualTo(message("""
             version: 3 spec { ca_force_rotate: 5 snapshot_interval: 77 }
             """, UpdateClusterRequest.class));
@@ -91,8 +87,7 @@ class SwarmCaTest {
     void rotateToAGivenRootSendsItsKeyAndForcesNothing() throws IOException {
         aCluster();
         var key = "-----BEGIN PRIVATE KEY-----\nx\n-----END PRIVATE KEY-----\n";
-        var run = Run.of(
-                daemon,
+        var run = daemon.run(
                 "swarm ca --rotate -d --cert-expiry 48h --ca-cert " + file("c", PEM) + " --ca-key " + file("k", key));
         assertThat(run).isEqualTo(new Run(0, "", ""));
         var spec = updated().getSpec();
@@ -105,10 +100,8 @@ class SwarmCaTest {
     @Test
     void rotateToAnExternalAuthorityNamesItsRoot() throws IOException {
         aCluster();
-        Run.of(
-                daemon,
-                "swarm ca --rotate -d --external-ca protocol=cfssl,url=https://ca:8888/sign,profile=node --ca-cert "
-                        + file("c", PEM));
+        daemon.run("swarm ca --rotate -d --external-ca protocol=cfssl,url=https://ca:8888/sign,profile=node --ca-cert "
+                + file("c", PEM));
         var authority = updated().getSpec().getExternalCas(0);
         assertThat(authority.getUrl()).isEqualTo("https://ca:8888/sign");
         assertThat(authority.getCaCertificatePem()).isEqualTo(PEM);
@@ -118,16 +111,15 @@ class SwarmCaTest {
     @Test
     void rotateRefusesHalfOfWhatItNeeds() throws IOException {
         aCluster();
-        assertThat(Run.of(daemon, "swarm ca --rotate --ca-cert " + file("c", PEM))
-                        .err())
+        assertThat(daemon.run("swarm ca --rotate --ca-cert " + file("c", PEM)).err())
                 .startsWith("the --ca-cert flag requires that a --ca-key flag and/or --external-ca flag be provided");
-        assertThat(Run.of(daemon, "swarm ca --rotate --external-ca protocol=cfssl,url=https://ca")
+        assertThat(daemon.run("swarm ca --rotate --external-ca protocol=cfssl,url=https://ca")
                         .err())
                 .startsWith("rotating to an external CA requires the `--ca-cert` flag");
-        assertThat(Run.of(daemon, "swarm ca --rotate --ca-key /absent --ca-cert /absent")
+        assertThat(daemon.run("swarm ca --rotate --ca-key /absent --ca-cert /absent")
                         .err())
                 .isEqualTo("open /absent: no such file or directory\n");
-        assertThat(Run.of(daemon, "swarm ca --rotate --ca-key " + file("k", "x") + " --ca-cert " + file("c", PEM))
+        assertThat(daemon.run("swarm ca --rotate --ca-key " + file("k", "x") + " --ca-cert " + file("c", PEM))
                         .err())
                 .contains("is not a PEM file");
     }
@@ -143,7 +135,7 @@ class SwarmCaTest {
             })
     void anExternalAuthorityThatIsNotOneIsRefused(String spec, String text) {
         for (var command : new String[] {"swarm init", "swarm update", "swarm ca --rotate"}) {
-            assertThat(Run.of(daemon, command + " --external-ca " + spec).err())
+            assertThat(daemon.run(command + " --external-ca " + spec).err())
                     .startsWith("invalid argument \"" + spec + "\" for \"--external-ca\" flag: " + text);
         }
         assertThat(daemon.requests()).isEmpty();
@@ -153,7 +145,7 @@ class SwarmCaTest {
     void initSendsTheAuthoritiesCertificateFromItsFile() throws IOException {
         aCluster();
         daemon.on(NodeCalls.init(), InitResponse.getDefaultInstance());
-        Run.of(daemon, "swarm init --external-ca protocol=cfssl,url=https://ca/sign,cacert=" + file("c", PEM));
+        daemon.run("swarm init --external-ca protocol=cfssl,url=https://ca/sign,cacert=" + file("c", PEM));
         var authority = daemon.sent(NodeCalls.init()).getSpec().getExternalCas(0);
         assertThat(authority.getProtocol()).isEqualTo("cfssl");
         assertThat(authority.getCaCertificatePem()).isEqualTo(PEM);

@@ -14,7 +14,7 @@ import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.UnlockResponse;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class SwarmLockTest {
@@ -30,12 +30,8 @@ class SwarmLockTest {
 
         """;
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     private void aCluster(String spec) {
         daemon.on(
@@ -58,7 +54,7 @@ class SwarmLockTest {
     void initWithAutolockShowsTheKey() {
         aCluster("");
         daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
-        assertThat(Run.of(daemon, "swarm init --autolock").out()).endsWith("instructions.\n\n" + KEY_TEXT);
+        assertThat(daemon.run("swarm init --autolock").out()).endsWith("instructions.\n\n" + KEY_TEXT);
         var request = daemon.sent(NodeCalls.init());
         assertThat(request.getAutolock()).isTrue();
         assertThat(request.getSpec().getAutolock()).isTrue();
@@ -68,7 +64,7 @@ class SwarmLockTest {
     void aRecoveryWithAutolockShowsTheKey() {
         aCluster("");
         daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
-        assertThat(Run.of(daemon, "swarm init --force-new-cluster --autolock").out())
+        assertThat(daemon.run("swarm init --force-new-cluster --autolock").out())
                 .endsWith(KEY_TEXT);
     }
 
@@ -77,18 +73,16 @@ class SwarmLockTest {
         aCluster("");
         daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
         String line = "swarm init --force-new-cluster --default-addr-pool 10.9.0.0/16";
-        assertThat(Run.of(daemon, line).status()).isZero();
+        assertThat(daemon.run(line).status()).isZero();
         daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_ACTIVE", NodeInfoResponse.class));
-        assertThat(Run.of(daemon, line).err()).contains("the cluster keeps its current settings");
+        assertThat(daemon.run(line).err()).contains("the cluster keeps its current settings");
     }
 
     @Test
     void updateChangesWhatIsSaidAndLeavesTheRest() {
         aCluster("task_history_limit: 9 snapshot_interval: 50");
-        assertThat(Run.of(
-                        daemon,
-                        "swarm update --snapshot-interval 70 --max-snapshots 2 --dispatcher-heartbeat 7s"
-                                + " --cert-expiry 2h"))
+        assertThat(daemon.run("swarm update --snapshot-interval 70 --max-snapshots 2 --dispatcher-heartbeat 7s"
+                        + " --cert-expiry 2h"))
                 .isEqualTo(new Run(0, "Swarm updated.\n", ""));
         assertThat(update()).isEqualTo(message("""
             version: 3 spec {
@@ -101,23 +95,23 @@ class SwarmLockTest {
     @Test
     void updateShowsTheKeyWhenAutolockIsTurnedOnAndOnlyThen() {
         aCluster("");
-        assertThat(Run.of(daemon, "swarm update --autolock").out()).isEqualTo("Swarm updated.\n\n" + KEY_TEXT);
+        assertThat(daemon.run("swarm update --autolock").out()).isEqualTo("Swarm updated.\n\n" + KEY_TEXT);
         assertThat(update().getSpec().getAutolock()).isTrue();
 
         aCluster("autolock: true");
-        assertThat(Run.of(daemon, "swarm update --autolock").out()).isEqualTo("Swarm updated.\n");
+        assertThat(daemon.run("swarm update --autolock").out()).isEqualTo("Swarm updated.\n");
     }
 
     @Test
     void updateTurnsAutolockOff() {
         aCluster("autolock: true");
-        assertThat(Run.of(daemon, "swarm update --autolock=false").out()).isEqualTo("Swarm updated.\n");
+        assertThat(daemon.run("swarm update --autolock=false").out()).isEqualTo("Swarm updated.\n");
         assertThat(update().getSpec().getAutolock()).isFalse();
     }
 
     @Test
     void updateWithoutAFlagPrintsItsHelp() {
-        Run run = Run.of(daemon, "swarm update");
+        Run run = daemon.run("swarm update");
         assertThat(run.status()).isZero();
         assertThat(run.out()).contains("Usage:  muster swarm update [OPTIONS]").contains("--snapshot-interval");
         assertThat(daemon.requests()).isEmpty();
@@ -126,21 +120,21 @@ class SwarmLockTest {
     @Test
     void theUnlockKeyIsShownAndRotated() {
         aCluster("autolock: true");
-        assertThat(Run.of(daemon, "swarm unlock-key").out()).isEqualTo(KEY_TEXT);
-        assertThat(Run.of(daemon, "swarm unlock-key -q").out()).isEqualTo(KEY + "\n");
-        assertThat(Run.of(daemon, "swarm unlock-key --rotate").out())
+        assertThat(daemon.run("swarm unlock-key").out()).isEqualTo(KEY_TEXT);
+        assertThat(daemon.run("swarm unlock-key -q").out()).isEqualTo(KEY + "\n");
+        assertThat(daemon.run("swarm unlock-key --rotate").out())
                 .isEqualTo("Successfully rotated manager unlock key. A manager that was away needs the old one when it"
                         + " comes back.\n\n" + KEY_TEXT);
         assertThat(update()).isEqualTo(message("version: 3 rotate_unlock_key: true", UpdateClusterRequest.class));
-        assertThat(Run.of(daemon, "swarm unlock-key --rotate -q").out()).isEqualTo(KEY + "\n");
+        assertThat(daemon.run("swarm unlock-key --rotate -q").out()).isEqualTo(KEY + "\n");
     }
 
     @Test
     void withoutAutolockThereIsNoUnlockKey() {
         aCluster("");
         daemon.on(ControlCalls.getUnlockKey(), GetUnlockKeyResponse.getDefaultInstance());
-        assertThat(Run.of(daemon, "swarm unlock-key")).isEqualTo(new Run(1, "", "no unlock key is set\n"));
-        assertThat(Run.of(daemon, "swarm unlock-key --rotate"))
+        assertThat(daemon.run("swarm unlock-key")).isEqualTo(new Run(1, "", "no unlock key is set\n"));
+        assertThat(daemon.run("swarm unlock-key --rotate"))
                 .isEqualTo(new Run(1, "", "cannot rotate because autolock is not turned on\n"));
     }
 
@@ -148,16 +142,16 @@ class SwarmLockTest {
     void unlockReadsTheKeyAndSaysNothing() {
         daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_LOCKED", NodeInfoResponse.class));
         daemon.on(NodeCalls.unlock(), UnlockResponse.getDefaultInstance());
-        assertThat(Run.of(daemon, "swarm unlock", KEY + "\nmore\n")).isEqualTo(new Run(0, "", ""));
+        assertThat(daemon.run("swarm unlock", KEY + "\nmore\n")).isEqualTo(new Run(0, "", ""));
         assertThat(daemon.sent(NodeCalls.unlock()).getKey()).isEqualTo(KEY);
     }
 
     @Test
     void unlockSaysWhatIsWrong() {
         daemon.on(NodeCalls.nodeInfo(), NodeInfoResponse.getDefaultInstance());
-        assertThat(Run.of(daemon, "swarm unlock", KEY)).isEqualTo(new Run(1, "", "this node is not part of a swarm\n"));
+        assertThat(daemon.run("swarm unlock", KEY)).isEqualTo(new Run(1, "", "this node is not part of a swarm\n"));
         daemon.on(NodeCalls.nodeInfo(), message("state: LOCAL_ACTIVE", NodeInfoResponse.class));
-        assertThat(Run.of(daemon, "swarm unlock", KEY)).isEqualTo(new Run(1, "", "swarm is not locked\n"));
+        assertThat(daemon.run("swarm unlock", KEY)).isEqualTo(new Run(1, "", "swarm is not locked\n"));
     }
 
     @Test
@@ -168,7 +162,7 @@ class SwarmLockTest {
             nodes { id: "n2" description { hostname: "b" } manager_status { reachability: REACHABILITY_UNREACHABLE } }
             nodes { id: "n3" description { hostname: "c" } }
             """, ListNodesResponse.class));
-        assertThat(Run.of(daemon, "swarm unlock-key --rotate -q"))
+        assertThat(daemon.run("swarm unlock-key --rotate -q"))
                 .isEqualTo(new Run(
                         0,
                         KEY + "\n",

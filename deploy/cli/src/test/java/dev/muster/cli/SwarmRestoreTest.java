@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,12 +28,8 @@ class SwarmRestoreTest {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     /** What the command sent: how to restore, then the backup. */
     private List<RestoreUploadRequest> uploaded() throws IOException {
@@ -57,7 +53,7 @@ class SwarmRestoreTest {
     void uploadsStandardInput() throws IOException {
         daemon.stream(NodeCalls.restoreUpload(), "{}", RESTORED);
         String backup = "x".repeat(600_000);
-        Run run = Run.of(daemon, "swarm restore --advertise-addr 10.0.0.1 -", backup);
+        Run run = daemon.run("swarm restore --advertise-addr 10.0.0.1 -", backup);
         assertThat(run.out()).contains("current node (n1) is now its only manager", "2 services and 3 nodes");
         var sent = uploaded();
         assertThat(sent.getFirst().getRestore().getAdvertiseAddress()).isEqualTo("10.0.0.1");
@@ -69,7 +65,7 @@ class SwarmRestoreTest {
         daemon.refuse(NodeCalls.restore(), 404, "not_found", "there is no backup").stream(
                 NodeCalls.restoreUpload(), "{}", RESTORED);
         Path file = Files.writeString(directory.resolve("backup"), "abc");
-        assertThat(Run.of(daemon, "swarm restore " + file).status()).isZero();
+        assertThat(daemon.run("swarm restore " + file).status()).isZero();
         assertThat(daemon.sent(NodeCalls.restore()).getFile()).isEqualTo(file.toString());
         assertThat(data(uploaded()).toStringUtf8()).isEqualTo("abc");
     }
@@ -90,7 +86,7 @@ class SwarmRestoreTest {
                 .put(new byte[] {1, 2, 3})
                 .array();
         Path file = Files.write(directory.resolve("backup"), backup);
-        assertThat(Run.of(daemon, "swarm restore " + file, "SWMKEY-1-abc\n").status())
+        assertThat(daemon.run("swarm restore " + file, "SWMKEY-1-abc\n").status())
                 .isZero();
         var sent = uploaded();
         assertThat(sent.getFirst().getRestore().getUnlockKey()).isEqualTo("SWMKEY-1-abc");
@@ -100,7 +96,7 @@ class SwarmRestoreTest {
     @Test
     void printsTheDaemonsRefusal() {
         daemon.stream(NodeCalls.restoreUpload(), "{\"error\":{\"code\":\"unavailable\",\"message\":\"already part\"}}");
-        assertThat(Run.of(daemon, "swarm restore -", "abc"))
+        assertThat(daemon.run("swarm restore -", "abc"))
                 .isEqualTo(new Run(1, "", "Error response from daemon: already part\n"));
     }
 }

@@ -8,33 +8,25 @@ import dev.muster.api.CreateUserResponse;
 import dev.muster.api.ListUsersResponse;
 import dev.muster.api.RemoveUserResponse;
 import dev.muster.api.UpdateUserResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class UserCommandsTest {
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     @Test
     void thePasswordComesFromStandardInput() {
         daemon.on(ControlCalls.createUser(), message("user { name: \"ann\" }", CreateUserResponse.class));
 
-        assertThat(Run.of(daemon, "user add --role operator ann", "correct horse battery\n")
+        assertThat(daemon.run("user add --role operator ann", "correct horse battery\n")
                         .out())
                 .endsWith("ann\n");
         var sent = daemon.sent(ControlCalls.createUser());
         assertThat(sent.getRole()).isEqualTo("operator");
         assertThat(sent.getPassword()).isEqualTo("correct horse battery");
 
-        assertThat(Run.of(daemon, "user add bob", "").err()).contains("a password is needed");
+        assertThat(daemon.run("user add bob", "").err()).contains("a password is needed");
     }
 
     @Test
@@ -44,9 +36,10 @@ class UserCommandsTest {
             users { name: "ann" role: "admin" meta { created_at { seconds: 1772359200 } } last_login { seconds: 1772362800 } }
             """, ListUsersResponse.class));
 
-        assertThat(run("user ls --format {{.Name}}|{{.Role}}|{{.LastLogin}}").out())
+        assertThat(daemon.run("user ls --format {{.Name}}|{{.Role}}|{{.LastLogin}}")
+                        .out())
                 .isEqualTo("ann|admin|About an hour ago\nbob|viewer|never\n");
-        assertThat(run("user ls -q").out()).isEqualTo("ann\nbob\n");
+        assertThat(daemon.run("user ls -q").out()).isEqualTo("ann\nbob\n");
     }
 
     @Test
@@ -54,8 +47,8 @@ class UserCommandsTest {
         daemon.on(ControlCalls.updateUser(), message("user { name: \"ann\" }", UpdateUserResponse.class))
                 .on(ControlCalls.removeUser(), RemoveUserResponse.getDefaultInstance());
 
-        assertThat(run("user role ann admin")).isEqualTo(new Run(0, "ann\n", ""));
+        assertThat(daemon.run("user role ann admin")).isEqualTo(new Run(0, "ann\n", ""));
         assertThat(daemon.sent(ControlCalls.updateUser()).getRole()).isEqualTo("admin");
-        assertThat(run("user rm ann bob")).isEqualTo(new Run(0, "ann\nbob\n", ""));
+        assertThat(daemon.run("user rm ann bob")).isEqualTo(new Run(0, "ann\nbob\n", ""));
     }
 }

@@ -2,28 +2,21 @@ package dev.muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class VolumeCommandsTest {
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
-
-    private Run run(String line) {
-        return Run.of(daemon, line);
-    }
 
     @Test
     void createsAVolumeWithTheOptionsOfItsDriver() {
         daemon.json("/volumes/create", "{\"Name\":\"nfs_volume\"}");
 
-        Run run = run("volume create --driver local --opt type=nfs --opt o=addr=192.168.1.100,rw --opt device=:/share"
-                + " --label env=production nfs-volume");
+        Run run = daemon.run(
+                "volume create --driver local --opt type=nfs --opt o=addr=192.168.1.100,rw --opt device=:/share"
+                        + " --label env=production nfs-volume");
 
         assertThat(run).isEqualTo(new Run(0, "nfs_volume\n", ""));
         assertThat(daemon.requests().getFirst().body().toStringUtf8())
@@ -39,16 +32,17 @@ class VolumeCommandsTest {
                 "{\"Volumes\":[{\"Name\":\"b\",\"Driver\":\"local\",\"Labels\":{\"k\":\"1\"}},"
                         + "{\"Name\":\"a\",\"Driver\":\"local\",\"Labels\":null}]}");
 
-        assertThat(run("volume ls").out()).isEqualTo("""
+        assertThat(daemon.run("volume ls").out()).isEqualTo("""
             DRIVER    VOLUME NAME
             local     a
             local     b
             """);
-        assertThat(run("volume ls -q --filter label=k=1 --filter label=l").out())
+        assertThat(daemon.run("volume ls -q --filter label=k=1 --filter label=l")
+                        .out())
                 .isEqualTo("a\nb\n");
         assertThat(daemon.requests().getLast().path())
                 .isEqualTo("/volumes?filters=%7B%22label%22%3A%7B%22k%3D1%22%3Atrue%2C%22l%22%3Atrue%7D%7D");
-        assertThat(run("volume ls --format {{.Name}}:{{.Labels}}").out()).isEqualTo("a:\nb:k=1\n");
+        assertThat(daemon.run("volume ls --format {{.Name}}:{{.Labels}}").out()).isEqualTo("a:\nb:k=1\n");
     }
 
     @Test
@@ -56,7 +50,7 @@ class VolumeCommandsTest {
         daemon.json("/volumes/a", "")
                 .raw("/volumes/b", _ -> FakeDaemon.refusal(409, "", "remove b: volume is in use - [t]"));
 
-        assertThat(run("volume rm b a"))
+        assertThat(daemon.run("volume rm b a"))
                 .isEqualTo(new Run(1, "a\n", "Error response from daemon: remove b: volume is in use - [t]\n"));
         assertThat(daemon.requests()).allMatch(request -> request.method().equals("DELETE"));
     }
@@ -65,12 +59,12 @@ class VolumeCommandsTest {
     void prunesAfterAQuestion() {
         daemon.json("/volumes/prune", "{\"VolumesDeleted\":[\"v\"],\"SpaceReclaimed\":1234567}");
 
-        Run refused = Run.of(daemon, "volume prune", "n\n");
+        Run refused = daemon.run("volume prune", "n\n");
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.err()).isEqualTo("volume prune has been cancelled\n");
         assertThat(daemon.requests()).isEmpty();
 
-        assertThat(Run.of(daemon, "volume prune -a", "y\n").out())
+        assertThat(daemon.run("volume prune -a", "y\n").out())
                 .endsWith("[y/N] Deleted Volumes:\nv\n\nTotal reclaimed space: 1.23MB\n");
         assertThat(daemon.requests().getFirst().path()).endsWith("?filters=%7B%22all%22%3A%7B%22true%22%3Atrue%7D%7D");
     }

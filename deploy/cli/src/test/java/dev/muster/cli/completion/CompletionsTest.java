@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CompletionsTest {
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @BeforeEach
@@ -59,11 +60,6 @@ class CompletionsTest {
         return Service.newBuilder()
                 .setSpec(ServiceSpec.newBuilder().setAnnotations(annotations))
                 .build();
-    }
-
-    @AfterEach
-    void stop() {
-        daemon.close();
     }
 
     private List<String> complete(String host, String line) {

@@ -22,21 +22,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DaemonTest {
 
+    @AutoClose
     private final FakeDaemon server = FakeDaemon.start();
+
     private final Daemon daemon = new Daemon(
             () -> DaemonAddress.parse(server.host(), Optional.empty()), System::nanoTime, Duration.ofSeconds(20));
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
 
     private Service get() {
         var request = GetServiceRequest.newBuilder().setId("web").build();

@@ -10,22 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the SSH transport with an {@code ssh} that runs its command on this host. */
 class SshTest {
 
+    @AutoClose
     private final FakeDaemon daemon = FakeDaemon.start();
 
     @TempDir
     private Path directory;
-
-    @AfterEach
-    void stop() {
-        daemon.close();
-    }
 
     private Map<String, String> environment() {
         return Map.of("PATH", directory + ":" + System.getenv("PATH"), "HOME", directory.toString());
@@ -82,6 +78,7 @@ class SshTest {
                 .contains("dev.muster.cli.transport.UnixChannel")
                 .doesNotContain(
                         "javax.net.ssl",
+                        "org.apache.commons",
                         "dev.muster.cli.transport.TlsConnection",
                         "dev.muster.cli.transport.SshConnection",
                         "dev.muster.cli.context.ContextStore ",
