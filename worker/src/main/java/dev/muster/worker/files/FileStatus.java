@@ -1,5 +1,7 @@
 package dev.muster.worker.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
 import java.io.IOException;
@@ -46,14 +48,14 @@ public record FileStatus(int mode, int uid, int gid, long size, Instant modified
 
     private static FileStatus of(Map<String, Object> all) {
         return new FileStatus(
-                (int) all.get("mode"),
-                (int) all.get("uid"),
-                (int) all.get("gid"),
-                (long) all.get("size"),
-                ((FileTime) all.get("lastModifiedTime")).toInstant(),
-                (long) all.get("rdev"),
-                all.get("fileKey"),
-                (int) all.get("nlink"));
+                (int) requireNonNull(all.get("mode")),
+                (int) requireNonNull(all.get("uid")),
+                (int) requireNonNull(all.get("gid")),
+                (long) requireNonNull(all.get("size")),
+                ((FileTime) requireNonNull(all.get("lastModifiedTime"))).toInstant(),
+                (long) requireNonNull(all.get("rdev")),
+                requireNonNull(all.get("fileKey")),
+                (int) requireNonNull(all.get("nlink")));
     }
 
     /** Empty for a socket, which an archive cannot hold. */

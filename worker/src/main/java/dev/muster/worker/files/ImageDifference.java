@@ -1,5 +1,7 @@
 package dev.muster.worker.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.muster.tar.FileNames;
 import dev.muster.worker.mount.HeldPath;
 import dev.muster.worker.runtime.ContainerDisk;
@@ -99,7 +101,7 @@ public final class ImageDifference {
     /** The uppermost layer that has an entry with that name decides. */
     private boolean inImage(Path path) throws IOException {
         for (var layer : disk.image()) {
-            var parent = HeldPath.inRoot(layer, FileNames.text(path.getParent()));
+            var parent = HeldPath.inRoot(layer, FileNames.text(requireNonNull(path.getParent())));
             if (parent.isPresent()) {
                 try (var held = parent.get()) {
                     var status = FileStatus.of(held.path().resolve(path.getFileName()));

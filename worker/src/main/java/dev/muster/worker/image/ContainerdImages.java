@@ -211,7 +211,7 @@ public final class ContainerdImages implements ImageService {
             throw new ImageFailure(Kind.LOCAL, "image " + ref.familiar() + " cannot be stored: " + e.getMessage(), e);
         } catch (ImageFailure e) {
             // Failures from deeper code name only the blob, so add the image's name.
-            throw e.getMessage().contains(ref.familiarName())
+            throw String.valueOf(e.getMessage()).contains(ref.familiarName())
                     ? e
                     : new ImageFailure(e.kind(), "image " + ref.familiar() + ": " + e.getMessage(), e);
         } finally {

@@ -1,6 +1,7 @@
 package dev.muster.worker.image;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An image could not be found, fetched or unpacked. The message names the image, the registry, the reason and the
@@ -40,7 +41,7 @@ public final class ImageFailure extends RuntimeException {
         this.pause = Duration.ZERO;
     }
 
-    public ImageFailure(Kind kind, String message, Throwable cause) {
+    public ImageFailure(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;
         this.pause = cause instanceof ImageFailure inner ? inner.pause : Duration.ZERO;

@@ -60,7 +60,7 @@ final class ImageFileSystems {
                 records.closeLease(lease);
             }
         } catch (RuntimeFailure e) {
-            throw new ImageFailure(Kind.LOCAL, e.getMessage(), e);
+            throw new ImageFailure(Kind.LOCAL, String.valueOf(e.getMessage()), e);
         }
     }
 

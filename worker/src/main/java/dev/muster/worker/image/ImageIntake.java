@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores an image from any source. A layer is unpacked as soon as it and the layers below it have arrived. Documents
@@ -125,7 +126,7 @@ final class ImageIntake {
         }
     }
 
-    static RuntimeException asFailure(Throwable cause) {
+    static RuntimeException asFailure(@Nullable Throwable cause) {
         return cause instanceof RuntimeException failure
                 ? failure
                 : new ImageFailure(Kind.LOCAL, "a download ended: " + cause, cause);

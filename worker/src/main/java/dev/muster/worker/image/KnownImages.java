@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Caches the documents of recently used images, which never change. Starting another container of an image only asks
@@ -22,7 +23,7 @@ final class KnownImages {
     /** How long an image that was seen is assumed to be present. If it is gone, creating the container fails. */
     private static final Duration SIGHT = Duration.ofSeconds(1);
 
-    private final Map<String, ImageHandle> byName = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, ImageHandle> byName = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<String, Instant> touched = new HashMap<>();
     private final Map<String, Instant> seen = new HashMap<>();
 
@@ -34,8 +35,7 @@ final class KnownImages {
     synchronized ImageHandle remember(ImageHandle handle) {
         byName.put(handle.name(), handle);
         if (byName.size() > LIMIT) {
-            String eldest = byName.keySet().iterator().next();
-            String digest = byName.remove(eldest).digest();
+            String digest = byName.pollFirstEntry().getValue().digest();
             touched.remove(digest);
             seen.remove(digest);
         }

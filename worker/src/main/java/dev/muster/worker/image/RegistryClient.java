@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -29,7 +30,7 @@ public final class RegistryClient implements AutoCloseable {
     private final RegistryPauses pauses;
     private final LongSupplier nanos;
     private final LongConsumer waitNanos;
-    private final Map<Connecting, HttpDialer> clients = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<Connecting, HttpDialer> clients = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The settings that requests must have in common to share an HTTP client. */
     private record Connecting(TlsSettings tls, Duration atMost) {}
@@ -99,7 +100,7 @@ public final class RegistryClient implements AutoCloseable {
         HttpDialer client = new HttpDialer(tls, ciphers, connecting.atMost(), selector);
         clients.put(connecting, client);
         if (clients.size() > CLIENT_LIMIT) {
-            clients.remove(clients.keySet().iterator().next()).close();
+            clients.pollFirstEntry().getValue().close();
         }
         return client;
     }

@@ -1,5 +1,7 @@
 package dev.muster.worker.image;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.muster.api.Durations;
@@ -158,7 +160,7 @@ public final class RegistryHosts {
         }
         RegistryEndpoint named = endpoint(file, server, root, true);
         // A default server for all registries is a mirror, and must not get a registry's credentials.
-        boolean own = !file.getParent().endsWith(DEFAULT) || serves(named.host(), registry);
+        boolean own = !requireNonNull(file.getParent()).endsWith(DEFAULT) || serves(named.host(), registry);
         RegistryEndpoint upstream = own ? named : named.asMirror();
         // A mirror with the registry's own origin is the registry. With another scheme it might not be.
         result.replaceAll(each -> own && sameOrigin(each, upstream) ? each.asOwn() : each);

@@ -47,14 +47,14 @@ final class RegistryPauses {
     synchronized Pause begin(String who, RegistryBusy refusal) {
         Pause before = pauses.get(who);
         Duration grown = before == null ? FIRST : before.length().multipliedBy(2);
-        if (current(who).isPresent()) {
+        if (before != null && current(who).isPresent()) {
             grown = before.length();
         }
         Duration own = grown.compareTo(LAST) > 0 ? LAST : grown;
         Duration wished = refusal.wish().orElse(Duration.ZERO);
         Duration length = wished.compareTo(own) > 0 ? wished : own;
         length = length.compareTo(LIMIT) > 0 ? LIMIT : length;
-        Pause pause = new Pause(refusal.getMessage(), length, nanos.getAsLong() + length.toNanos());
+        Pause pause = new Pause(String.valueOf(refusal.getMessage()), length, nanos.getAsLong() + length.toNanos());
         pauses.put(who, pause);
         if (pauses.size() > KNOWN_LIMIT) {
             pauses.remove(pauses.keySet().iterator().next());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The registry credentials in DOCKER_AUTH_CONFIG, or else in docker's config.json: {@code auths}, and the helper programs that {@code credHelpers} and
@@ -93,7 +94,7 @@ public final class RegistryCredentials {
                 .flatMap(auth -> ofFile(auth, registry));
     }
 
-    private static String text(Object value) {
+    private static String text(@Nullable Object value) {
         return value == null ? "" : value.toString();
     }
 

@@ -146,16 +146,16 @@ public final class CommandTree {
                     + " --help' for more information");
             return command.exitCodes().ofFailure(failure.exitCode());
         } catch (CommandFailure failure) {
-            console.warn(failure.getMessage());
+            console.warn(String.valueOf(failure.getMessage()));
             return command.exitCodes().ofFailure(failure.exitCode());
         } catch (InvalidPathException failure) {
             console.warn("muster: the file name " + failure.getInput() + " cannot be used: it must be valid UTF-8");
             return command.exitCodes().failure();
         } catch (TemplateFailure failure) {
-            console.warn(failure.getMessage());
+            console.warn(String.valueOf(failure.getMessage()));
             return CommandFailure.TEMPLATE;
         } catch (DaemonFailure | UnreachableFailure | SyntaxFailure failure) {
-            console.warn(failure.getMessage());
+            console.warn(String.valueOf(failure.getMessage()));
             return command.exitCodes().failure();
         } finally {
             console.out().flush();

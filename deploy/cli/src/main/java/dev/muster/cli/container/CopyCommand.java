@@ -1,5 +1,7 @@
 package dev.muster.cli.container;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
@@ -130,7 +132,7 @@ final class CopyCommand {
         if (!into && destination.endsWith("/")) {
             throw new CommandFailure("no such directory: " + destination);
         }
-        var directory = into ? local : local.toAbsolutePath().getParent();
+        var directory = into ? local : requireNonNull(local.toAbsolutePath().getParent());
         var name = into ? asked.name() : String.valueOf(local.getFileName());
         var files = new LocalFiles();
         invocation

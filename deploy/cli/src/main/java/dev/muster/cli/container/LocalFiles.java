@@ -1,5 +1,7 @@
 package dev.muster.cli.container;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.muster.tar.FileNames;
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
@@ -53,7 +55,7 @@ final class LocalFiles {
 
     private void add(Path file, String name, TarWriter writer) throws IOException {
         Map<String, Object> status = Files.readAttributes(file, "unix:mode,uid,gid,size,lastModifiedTime", SAME);
-        int mode = (int) status.get("mode");
+        int mode = (int) requireNonNull(status.get("mode"));
         var type = switch (mode & TYPE) {
             case 0100000 -> FileType.FILE;
             case 0040000 -> FileType.DIRECTORY;
@@ -64,10 +66,10 @@ final class LocalFiles {
                 type == FileType.DIRECTORY ? name + "/" : name,
                 type,
                 mode & PERMISSIONS,
-                Integer.toUnsignedLong((int) status.get("uid")),
-                Integer.toUnsignedLong((int) status.get("gid")),
-                type == FileType.FILE ? (long) status.get("size") : 0,
-                ((FileTime) status.get("lastModifiedTime")).toInstant(),
+                Integer.toUnsignedLong((int) requireNonNull(status.get("uid"))),
+                Integer.toUnsignedLong((int) requireNonNull(status.get("gid"))),
+                type == FileType.FILE ? (long) requireNonNull(status.get("size")) : 0,
+                ((FileTime) requireNonNull(status.get("lastModifiedTime"))).toInstant(),
                 type == FileType.SYMBOLIC_LINK ? FileNames.text(Files.readSymbolicLink(file)) : "",
                 0,
                 0);

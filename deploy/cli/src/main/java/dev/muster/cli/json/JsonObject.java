@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A JSON object in a response. A field that is missing, null or of another type reads as empty or zero. */
 public record JsonObject(Map<?, ?> fields) {
@@ -20,7 +21,7 @@ public record JsonObject(Map<?, ?> fields) {
         return objects(Json.parse(text));
     }
 
-    private static List<JsonObject> objects(Object value) {
+    private static List<JsonObject> objects(@Nullable Object value) {
         List<JsonObject> objects = new ArrayList<>();
         if (value instanceof List<?> list) {
             for (Object each : list) {

@@ -82,7 +82,7 @@ public final class Inspection {
         try {
             return OutputTemplate.parse(format);
         } catch (TemplateFailure failure) {
-            throw new CommandFailure(failure.getMessage(), CommandFailure.TEMPLATE);
+            throw new CommandFailure(String.valueOf(failure.getMessage()), CommandFailure.TEMPLATE);
         }
     }
 }

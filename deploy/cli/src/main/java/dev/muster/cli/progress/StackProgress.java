@@ -1,5 +1,7 @@
 package dev.muster.cli.progress;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.ListNodesRequest;
@@ -108,13 +110,13 @@ public final class StackProgress {
         for (int i = 0; i < services.size(); i++) {
             String id = waitedFor.get(i);
             var snapshot = new Snapshot(services.get(i), tasks.getOrDefault(id, List.of()), active);
-            courses.get(id)
+            requireNonNull(courses.get(id))
                     .look(
                             snapshot,
                             invocation.console().nanos().getAsLong(),
                             invocation.console().clock().instant());
         }
-        if (waitedFor.stream().anyMatch(id -> courses.get(id).done())) {
+        if (waitedFor.stream().anyMatch(id -> requireNonNull(courses.get(id)).done())) {
             courses.values().forEach(ServiceProgress::retry);
         }
     }

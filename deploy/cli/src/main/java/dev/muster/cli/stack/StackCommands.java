@@ -181,7 +181,7 @@ public final class StackCommands {
                 remove(invocation, StackDeploy.checkedName(stack));
                 awaitEnd(invocation, services);
             } catch (DaemonFailure failure) {
-                invocation.console().warn(failure.getMessage());
+                invocation.console().warn(String.valueOf(failure.getMessage()));
                 failed.add("stack " + stack + " was not removed");
             }
         }

@@ -12,6 +12,6 @@ final class StackRefusal {
 
     static String explain(DaemonFailure refusal, Places places) {
         Optional<Position> at = places.of(refusal.words());
-        return at.map(place -> place + ": " + refusal.words()).orElse(refusal.getMessage());
+        return at.map(place -> place + ": " + refusal.words()).orElse(String.valueOf(refusal.getMessage()));
     }
 }

@@ -199,7 +199,7 @@ public final class SwarmCommands {
         try {
             return NodeNames.get(invocation, "self").getManagerStatus().getAddress();
         } catch (DaemonFailure failure) {
-            throw new CommandFailure(failure.getMessage());
+            throw new CommandFailure(String.valueOf(failure.getMessage()));
         }
     }
 

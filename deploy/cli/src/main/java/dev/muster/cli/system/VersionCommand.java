@@ -63,7 +63,7 @@ public final class VersionCommand {
             var request = VersionRequest.getDefaultInstance();
             invocation.console().out().print(server(invocation.daemon().call(NodeCalls.version(), request)));
         } catch (UnreachableFailure failure) {
-            throw new CommandFailure(failure.getMessage());
+            throw new CommandFailure(String.valueOf(failure.getMessage()));
         }
         return 0;
     }
