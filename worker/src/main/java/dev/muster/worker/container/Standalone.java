@@ -1,10 +1,7 @@
 package dev.muster.worker.container;
 
-import dev.muster.api.ContainerStatus;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneContainer.Phase;
-import dev.muster.api.TaskState;
-import dev.muster.api.TaskStatus;
 import dev.muster.api.Timestamps;
 import dev.muster.api.container.Signals;
 import dev.muster.worker.health.HealthWatch;
@@ -15,8 +12,6 @@ import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.task.StopOrder;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -26,7 +21,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The life cycle of one stand-alone container. Users' commands come from any thread and run one at a time. Its own
- * virtual thread notices the end of a run, and starts the next one if the restart policy says so.
+ * virtual thread takes the steps that {@link StandalonePlan} decides.
  */
 public final class Standalone {
     private static final System.Logger LOG = System.getLogger(Standalone.class.getName());
@@ -35,7 +30,6 @@ public final class Standalone {
     /** The timeout for cleaning up a run whose processes have ended. */
     private static final Duration CLEARING = Duration.ofMinutes(1);
 
-    private static final int NOT_STARTED = 128;
     private static final StopOrder KILL = new StopOrder(Optional.of("KILL"), Optional.empty());
 
     private final StandaloneParts parts;
@@ -45,23 +39,17 @@ public final class Standalone {
     private volatile Optional<Thread> keeper = Optional.empty();
 
     // Written under the lock.
-    private volatile StandaloneContainer now;
+    private volatile StandaloneState state;
     private volatile Optional<HealthWatch> health = Optional.empty();
-    private volatile long ends;
-    private int lastExitCode;
-    private Duration delay = Duration.ZERO;
-    private int restartOrders;
-    private boolean removed;
 
     Standalone(StandaloneParts parts, Standalones all, StandaloneContainer recorded) {
         this.parts = parts;
         this.all = all;
-        this.now = recorded;
-        this.lastExitCode = recorded.getStatus().getContainer().getExitCode();
+        this.state = StandaloneState.of(recorded);
     }
 
     public StandaloneContainer now() {
-        return now;
+        return state.container();
     }
 
     Optional<HealthWatch> health() {
@@ -69,11 +57,7 @@ public final class Standalone {
     }
 
     StandaloneWork work() {
-        return new StandaloneWork(parts, now);
-    }
-
-    private boolean runs() {
-        return now.getPhase() == Phase.RUNNING;
+        return new StandaloneWork(parts, now());
     }
 
     /** Exclusive permission to change the container, held until closed. */
@@ -93,7 +77,7 @@ public final class Standalone {
     /** Fails if the container is gone. */
     Turn turn() throws InterruptedException {
         var turn = lock();
-        if (removed) {
+        if (state.removed()) {
             turn.close();
             throw Containers.none(work().id());
         }
@@ -103,31 +87,35 @@ public final class Standalone {
     /** The caller holds a turn. Nothing changes if the write to disk fails. */
     void save(StandaloneContainer.Builder next) {
         parts.records().save(next.build());
-        now = next.build();
+        state = state.with(next);
     }
 
     /** Like save, but takes effect on a full disk too, because users remove containers to free space. */
-    private void note(StandaloneContainer.Builder next) {
-        now = next.build();
+    private void note(StandaloneState next) {
+        state = next;
         try {
-            parts.records().save(now);
+            parts.records().save(now());
         } catch (JournalFailure e) {
             complain(e);
         }
     }
 
     private void complain(RuntimeException e) {
-        LOG.log(System.Logger.Level.WARNING, "container {0}: {1}", now.getSpec().getName(), e.getMessage());
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "container {0}: {1}",
+                now().getSpec().getName(),
+                e.getMessage());
     }
 
     /** Starts its thread. */
     void begin() {
-        if (runs()) {
+        if (state.runs()) {
             work().adopt();
             watchHealth();
         }
-        keeper =
-                Optional.of(Thread.ofVirtual().name("container-" + now.getKey()).start(this::keep));
+        keeper = Optional.of(
+                Thread.ofVirtual().name("container-" + now().getKey()).start(this::keep));
     }
 
     /** Ends its thread; the container keeps running. */
@@ -153,33 +141,30 @@ public final class Standalone {
 
     /** Runs the step that is due, or waits for one. False when the container is gone. */
     private boolean step() throws InterruptedException {
+        StandalonePlan.Step step;
         try (var _ = lock()) {
-            while (!removed && now.getPhase() == Phase.RESTING && !isSpent()) {
-                changed.await();
-            }
-            if (removed) {
-                return false;
-            }
-            if (now.getPhase() == Phase.RESTARTING) {
-                restartByPolicy();
-                return true;
-            }
-            if (!runs()) {
-                // An attached client gets all output first.
-                if (now.hasStartedAt() && !work().output().finish()) {
-                    var _ = await(() -> removed, PAUSE);
-                } else {
-                    remove(false, true);
-                }
-                return true;
+            step = StandalonePlan.decide(state);
+            switch (step) {
+                case StandalonePlan.Await idle ->
+                    awaitForever(() -> !StandalonePlan.decide(state).equals(idle));
+                case StandalonePlan.Restart(var delay) -> restartByPolicy(delay);
+                case StandalonePlan.Remove(var afterOutput) -> autoRemove(afterOutput);
+                case StandalonePlan.AwaitExit _, StandalonePlan.Done _ -> {}
             }
         }
-        conclude(work().awaitExit());
-        return true;
+        // Without the lock, so that users' commands can end the run.
+        if (step instanceof StandalonePlan.AwaitExit) {
+            conclude(work().awaitExit());
+        }
+        return !(step instanceof StandalonePlan.Done);
     }
 
-    private boolean isSpent() {
-        return now.getSpec().getAutoRemove() && now.getRuns() > 0 && restartOrders == 0;
+    private void autoRemove(boolean afterOutput) throws InterruptedException {
+        if (afterOutput && !work().output().finish()) {
+            var _ = await(() -> state.removed(), PAUSE);
+        } else {
+            remove(false, true);
+        }
     }
 
     private boolean await(BooleanSupplier condition, Duration atMost) throws InterruptedException {
@@ -190,31 +175,34 @@ public final class Standalone {
         return condition.getAsBoolean();
     }
 
-    private void restartByPolicy() throws InterruptedException {
-        if (!await(() -> now.getPhase() != Phase.RESTARTING, delay)) {
-            now = now.toBuilder().setRestartCount(now.getRestartCount() + 1).build();
+    private void awaitForever(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            changed.await();
+        }
+    }
+
+    private void restartByPolicy(Duration delay) throws InterruptedException {
+        if (!await(() -> now().getPhase() != Phase.RESTARTING, delay)) {
+            state = state.startedByPolicy();
             launch(true);
         }
     }
 
     private void launch(boolean byPolicy) throws InterruptedException {
-        save(now.toBuilder().setRuns(now.getRuns() + 1));
-        var before = now;
+        save(now().toBuilder().setRuns(now().getRuns() + 1));
         try {
             // Record it before the start, so that the next daemon cannot miss a running container.
             var running = work().prepare().toBuilder()
                     .setPhase(Phase.RUNNING)
-                    .setStartedAt(Timestamps.of(parts.node().clock().instant()))
-                    .build();
-            parts.records().save(running);
+                    .setStartedAt(Timestamps.of(parts.node().clock().instant()));
+            parts.records().save(running.build());
             parts.node().runtime().start(work().id());
-            now = running;
+            state = state.with(running);
         } catch (RuntimeException e) {
-            delay = Restarts.delay(delay, Duration.ZERO);
-            rest(
-                    new ContainerExit(NOT_STARTED, Instant.EPOCH, false),
+            note(state.failedToStart(
                     String.valueOf(e.getMessage()),
-                    byPolicy && Restarts.after(before, NOT_STARTED));
+                    byPolicy,
+                    parts.node().clock().instant()));
             work().release();
             throw e;
         }
@@ -224,7 +212,7 @@ public final class Standalone {
     }
 
     private void watchHealth() {
-        health = work().watchHealth(state -> work().events().health(state));
+        health = work().watchHealth(result -> work().events().health(result));
     }
 
     private void conclude(ContainerExit exit) throws InterruptedException {
@@ -237,39 +225,18 @@ public final class Standalone {
             } catch (LogFailure e) {
                 complain(e);
             }
-            delay = Restarts.delay(delay, Duration.between(Timestamps.instant(now.getStartedAt()), exit.exitedAt()));
-            rest(exit, "", Restarts.after(now, exit.exitCode()));
+            note(state.exited(exit, parts.node().clock().instant()));
             work().events().died(exit);
         }
-    }
-
-    private void rest(ContainerExit exit, String error, boolean again) {
-        var status = TaskStatus.newBuilder()
-                .setState(error.isEmpty() ? TaskState.TASK_COMPLETE : TaskState.TASK_REJECTED)
-                .setErr(error)
-                .setTimestamp(Timestamps.of(
-                        exit.exitedAt().equals(Instant.EPOCH)
-                                ? parts.node().clock().instant()
-                                : exit.exitedAt()))
-                .setContainer(ContainerStatus.newBuilder()
-                        .setExitCode(exit.exitCode())
-                        .setOomKilled(exit.oomKilled()));
-        note(now.toBuilder()
-                .setPhase(again ? Phase.RESTARTING : Phase.RESTING)
-                .clearPlaces()
-                .setStatus(status));
-        lastExitCode = exit.exitCode();
-        ends = Math.incrementExact(ends);
     }
 
     /** False if the container is already running. */
     public boolean start() throws InterruptedException {
         try (var _ = turn()) {
-            if (runs()) {
+            if (state.runs()) {
                 return false;
             }
-            now = now.toBuilder().setStopped(false).clearRestartCount().build();
-            delay = Duration.ZERO;
+            state = state.startedByUser();
             launch(false);
             return true;
         }
@@ -279,19 +246,19 @@ public final class Standalone {
     public boolean stop(StopOrder how) throws InterruptedException {
         long seen;
         try (var _ = turn()) {
-            if (now.getPhase() == Phase.RESTING) {
+            if (now().getPhase() == Phase.RESTING) {
                 return false;
             }
-            note(now.toBuilder().setStopped(true).setPhase(runs() ? Phase.RUNNING : Phase.RESTING));
-            if (!runs()) {
+            note(state.stoppedByUser());
+            if (!state.runs()) {
                 return true;
             }
-            seen = ends;
+            seen = state.exits();
         }
         // Without holding a turn, so that a kill can cut the grace period short.
         work().steps().stop(how);
         try (var _ = lock()) {
-            if (!await(() -> ends > seen, CLEARING)) {
+            if (!await(() -> state.exits() > seen, CLEARING)) {
                 throw ContainerFailure.conflict(
                         "the container has ended, but cannot be cleaned up: see the log of musterd");
             }
@@ -305,23 +272,23 @@ public final class Standalone {
             return stop(KILL);
         }
         try (var _ = turn()) {
-            if (runs() && number == Signals.number(now.getContainer().getStopSignal())) {
-                note(now.toBuilder().setStopped(true));
+            if (state.runs() && number == Signals.number(now().getContainer().getStopSignal())) {
+                note(state.stoppedByUser());
             }
-            return runs() && parts.node().runtime().kill(work().id(), number, false);
+            return state.runs() && parts.node().runtime().kill(work().id(), number, false);
         }
     }
 
     public void restart(StopOrder how) throws InterruptedException {
         try (var _ = turn()) {
-            restartOrders++;
+            state = state.plusUserRestarts(1);
         }
         try {
             stop(how);
             start();
         } finally {
             try (var _ = lock()) {
-                restartOrders--;
+                state = state.plusUserRestarts(-1);
             }
         }
     }
@@ -332,16 +299,16 @@ public final class Standalone {
             stop(KILL);
         }
         try (var _ = lock()) {
-            if (now.getPhase() != Phase.RESTING) {
+            if (now().getPhase() != Phase.RESTING) {
                 throw ContainerFailure.conflict(
-                        "cannot remove container \"/" + now.getSpec().getName()
+                        "cannot remove container \"/" + now().getSpec().getName()
                                 + "\": container is running: stop the container before removing or force remove");
             }
-            if (!removed) {
-                boolean withVolumes = volumes || now.getSpec().getAutoRemove();
+            if (!state.removed()) {
+                boolean withVolumes = volumes || now().getSpec().getAutoRemove();
                 work().steps().erase(name -> withVolumes && all.isLastUser(name));
-                parts.records().delete(now.getKey());
-                removed = true;
+                parts.records().delete(now().getKey());
+                state = state.asRemoved();
                 all.forget(this);
                 work().events().tell("destroy");
             }
@@ -355,17 +322,11 @@ public final class Standalone {
 
     /** Registers a wait that starts with this call. The conditions are those of Docker's API. */
     public Wait until(String condition) {
-        long seen = ends;
-        BooleanSupplier over = () -> removed
-                || switch (condition) {
-                    case "removed" -> false;
-                    case "next-exit" -> ends > seen;
-                    default -> ends > seen || !runs();
-                };
+        var earlier = state;
         return () -> {
             try (var _ = lock()) {
-                var _ = await(over, ChronoUnit.FOREVER.getDuration());
-                return lastExitCode;
+                awaitForever(() -> state.satisfies(condition, earlier));
+                return state.exitCode();
             }
         };
     }
@@ -380,7 +341,7 @@ public final class Standalone {
     /** Waits until the container runs, and returns the pipe to its standard input. */
     public Path input() throws InterruptedException {
         try (var _ = turn()) {
-            var _ = await(() -> removed || runs(), ChronoUnit.FOREVER.getDuration());
+            awaitForever(() -> state.removed() || state.runs());
             var id = work().id();
             return parts.kept()
                     .input(id)
