@@ -46,13 +46,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
         var host = config.host();
         var events = new HostEvents();
         var runtime = new ContainerdRuntime(
-                daemon.connect(),
-                daemon.config(),
-                ociRuntime,
-                clock,
-                sources.nanoTime(),
-                sources.secureRandom(),
-                ContainerdRuntime.defaultParallelStarts(host.cpus()));
+                daemon.connect(), daemon.config(), ociRuntime, clock, sources.nanoTime(), sources.secureRandom());
         var logs = LogSpool.open(
                 data.resolve("logs"),
                 clock,

@@ -196,7 +196,7 @@ public final class Standalone {
                     .setPhase(Phase.RUNNING)
                     .setStartedAt(Timestamps.of(parts.node().clock().instant()));
             parts.records().save(running.build());
-            parts.node().runtime().start(work().id());
+            work().steps().start();
             state = state.with(running);
         } catch (RuntimeException e) {
             note(state.failedToStart(

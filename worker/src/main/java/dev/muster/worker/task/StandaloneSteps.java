@@ -6,6 +6,7 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.worker.log.ship.LogOrigin;
 import dev.muster.worker.runtime.ImageHandle;
+import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.oci.OciProcess;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,18 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
         var preparation = new Preparation(node, assigned);
         preparation.gather(own, image, logUri);
         return preparation.create().hostPorts();
+    }
+
+    /** An interrupt fails the start like any other error, so that the caller records it and cleans up. */
+    public void start() {
+        var id = TaskNames.containerId(assigned.id());
+        try {
+            var _ = node.gate().pass(() -> node.runtime().start(id));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.UNAVAILABLE, "interrupted while container " + id + " waited for its turn", e);
+        }
     }
 
     /** Attaches the running container to its current set of networks. */

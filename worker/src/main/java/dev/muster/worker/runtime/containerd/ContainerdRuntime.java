@@ -12,7 +12,6 @@ import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerStats;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.ContainerSummary.Phase;
-import dev.muster.worker.runtime.CpuLimiter;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
@@ -39,8 +38,7 @@ import java.util.function.LongSupplier;
  * Runs containers with containerd 1.6 and an {@link OciRuntime}. Keeps no state of its own about containers: containerd
  * has it all, so another instance, in another process, continues where this one ended.
  *
- * <p>Thread safe. Starting containers is CPU-bound (a shim, its runtime, and the command), so only a few are started at
- * a time.
+ * <p>Thread safe.
  */
 public final class ContainerdRuntime implements ContainerRuntime {
 
@@ -51,11 +49,6 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private static final int SIGKILL = 9;
 
     private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
-
-    /**
-     * Starting a container takes a second on a busy machine. A longer start is blocked, for example by a file server.
-     */
-    private static final Duration START_COUNTED = Duration.ofSeconds(10);
 
     private final ContainerdClient client;
     private final ContainerRecords records;
@@ -71,12 +64,10 @@ public final class ContainerdRuntime implements ContainerRuntime {
     private final ContainerDisks disks;
     private final InputPipes inputs;
     private final LongSupplier nanos;
-    private final CpuLimiter starts;
 
     /**
      * @param client closed with this object
      * @param nanos a monotonic clock
-     * @param parallelStarts how many containers are started at a time
      */
     public ContainerdRuntime(
             ContainerdClient client,
@@ -84,8 +75,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             OciRuntime ociRuntime,
             InstantSource clock,
             LongSupplier nanos,
-            Random random,
-            int parallelStarts) {
+            Random random) {
         this.client = client;
         this.host = HostProbe.read(config.containersCgroup(), config.initBinary(), AppArmor.load());
         this.protection = new MemoryProtection(CgroupFiles.directory(config.containersCgroup()));
@@ -99,17 +89,11 @@ public final class ContainerdRuntime implements ContainerRuntime {
         this.disks = new ContainerDisks(client, clock);
         this.inputs = new InputPipes(InputPipes.directory(config));
         this.nanos = nanos;
-        this.starts = new CpuLimiter(parallelStarts, START_COUNTED, nanos);
-    }
-
-    /** Enough parallel starts to keep the processors busy while some starts wait for the disk. */
-    public static int defaultParallelStarts(int processors) {
-        return Math.max(2, processors * 2);
     }
 
     @Override
     public void create(ContainerPlan plan) {
-        try (CpuLimiter.Visit _ = turn(plan.id())) {
+        try {
             createOnce(plan);
         } catch (RuntimeFailure e) {
             if (e.kind() != Kind.ALREADY_EXISTS) {
@@ -120,19 +104,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             if (plan.standalone().isEmpty()) {
                 disks.remove(plan.id());
             }
-            try (CpuLimiter.Visit _ = turn(plan.id())) {
-                createOnce(plan);
-            }
-        }
-    }
-
-    private CpuLimiter.Visit turn(String containerId) {
-        try {
-            return starts.enter();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RuntimeFailure(
-                    Kind.UNAVAILABLE, "interrupted while container " + containerId + " waited for its turn", e);
+            createOnce(plan);
         }
     }
 
@@ -188,7 +160,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public int start(String containerId) {
-        try (CpuLimiter.Visit _ = turn(containerId)) {
+        try {
             exits.starting(containerId);
             return tasks.start(containerId);
         } catch (RuntimeFailure e) {

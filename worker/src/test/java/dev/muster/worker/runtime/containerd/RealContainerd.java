@@ -85,8 +85,7 @@ public final class RealContainerd implements AutoCloseable {
                 OciRuntime.of(daemon.config()),
                 InstantSource.system(),
                 System::nanoTime,
-                RANDOM,
-                4);
+                RANDOM);
     }
 
     public ContainerdImages images(Path hosts) throws IOException {
