@@ -3,8 +3,12 @@ package dev.muster.manager.control.payload;
 import com.google.protobuf.Message;
 import dev.muster.api.Annotations;
 import dev.muster.api.Config;
+import dev.muster.api.ConfigSpec;
 import dev.muster.api.Names;
 import dev.muster.api.Secret;
+import dev.muster.api.SecretSpec;
+import dev.muster.api.check.PayloadCheck;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.StoredObjects;
 
@@ -14,6 +18,28 @@ public record Payload(Message object) {
         if (!(object instanceof Secret) && !(object instanceof Config)) {
             throw unknown(object);
         }
+    }
+
+    /** @param spec of a secret or of a config */
+    static Payload of(String id, Message spec) {
+        return new Payload(
+                spec instanceof SecretSpec secret
+                        ? Secret.newBuilder().setId(id).setSpec(secret).build()
+                        : Config.newBuilder()
+                                .setId(id)
+                                .setSpec((ConfigSpec) spec)
+                                .build());
+    }
+
+    /** Refuses an invalid spec of a secret or config. */
+    static void check(Message spec) {
+        ControlFailure.check(() -> {
+            if (spec instanceof SecretSpec secret) {
+                PayloadCheck.secret(secret);
+            } else {
+                PayloadCheck.config((ConfigSpec) spec);
+            }
+        });
     }
 
     public ObjectKey key() {
@@ -30,13 +56,16 @@ public record Payload(Message object) {
 
     /** The version number, starting at 1. */
     long version() {
-        return Math.max(
-                1,
-                switch (object) {
-                    case Secret secret -> secret.getPayloadVersion();
-                    case Config config -> config.getPayloadVersion();
-                    default -> throw unknown(object);
-                });
+        return Math.max(1, storedVersion());
+    }
+
+    /** Zero in a first version. */
+    private long storedVersion() {
+        return switch (object) {
+            case Secret secret -> secret.getPayloadVersion();
+            case Config config -> config.getPayloadVersion();
+            default -> throw unknown(object);
+        };
     }
 
     /** The part that a container sees. */
@@ -63,6 +92,31 @@ public record Payload(Message object) {
             case Config config -> config.getSpec();
             default -> throw unknown(object);
         };
+    }
+
+    /** Omitted fields count as unchanged: clients cannot read a secret's data, so they cannot send it back. */
+    boolean differsOnlyInLabels(Payload requested) {
+        return requested.annotations().getName().equalsIgnoreCase(annotations().getName())
+                && requested.content().getAllFields().entrySet().stream()
+                        .allMatch(field -> field.getValue().equals(spec().getField(field.getKey())));
+    }
+
+    Payload withLabelsOf(Payload requested) {
+        var relabelled = annotations().toBuilder()
+                .clearLabels()
+                .putAllLabels(requested.annotations().getLabelsMap());
+        return with(relabelled.build(), storedVersion());
+    }
+
+    /** This spec with the requested labels, and with the requested data and templating unless they are omitted. */
+    Message specReplacedBy(Payload requested) {
+        var spec = withLabelsOf(requested).spec().toBuilder();
+        requested.spec().getAllFields().forEach((field, value) -> {
+            if (field.getName().equals("data") || field.getName().equals("templating")) {
+                spec.setField(field, value);
+            }
+        });
+        return spec.build();
     }
 
     Payload with(Annotations annotations, long version) {

@@ -51,18 +51,13 @@ public final class PayloadVersions {
         return configs;
     }
 
-    /** A new payload, with a version number that no stored version of that name has. */
-    static Payload created(ClusterState state, Payload wanted) {
+    /** Adds a payload whose name is free, with a version number that no stored version of that name has. */
+    public Payload create(Payload wanted) {
         long latest = earlier(state, wanted).stream()
                 .mapToLong(Payload::version)
                 .max()
                 .orElse(0);
-        return latest == 0 ? wanted : wanted.with(wanted.annotations(), latest + 1);
-    }
-
-    /** Adds a payload whose name is free. */
-    public Payload create(Payload wanted) {
-        var created = created(state, wanted);
+        var created = latest == 0 ? wanted : wanted.with(wanted.annotations(), latest + 1);
         changes.create(created.object());
         note(created);
         return created;

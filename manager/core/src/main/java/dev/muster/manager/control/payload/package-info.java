@@ -1,7 +1,7 @@
 /**
  * The calls for secrets and configs, and their versions.
  *
- * <p>Start reading at {@code PayloadVersions}.
+ * <p>Start reading at {@code PayloadCalls}, then {@code PayloadVersions}.
  */
 @NullMarked
 package dev.muster.manager.control.payload;
