@@ -1,0 +1,69 @@
+package dev.muster.manager.orchestrator.slot;
+
+import dev.muster.api.Kind;
+import dev.muster.api.Node;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Slot;
+import dev.muster.manager.state.Touched;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The slot of a global service or global job on one node.
+ *
+ * @param node empty if the node is gone
+ * @param fits the node is neither drained nor down, and meets the service's constraints
+ */
+public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolean fits) {
+    /** Visits the slots of this mode that may need work: those of touched services, and those on touched nodes. */
+    public static void forEachTouched(ClusterState state, Touched touched, Mode mode, Consumer<GlobalSlot> action) {
+        var visited = new HashSet<String>();
+        for (var service : Mode.touched(state, touched, mode)) {
+            visited.add(service.getId());
+            var nodes = new TreeSet<>(state.nodes().keySet());
+            state.slots(service.getId()).keySet().forEach(slot -> nodes.add(slot.nodeId()));
+            forEach(state, service, nodes, action);
+        }
+        var touchedNodes = touched.ids(Kind.KIND_NODE);
+        if (!touchedNodes.isEmpty()) {
+            for (var service : state.selections().globalServices().values()) {
+                if (Mode.of(service) == mode && !visited.contains(service.getId())) {
+                    forEach(state, service, touchedNodes, action);
+                }
+            }
+        }
+    }
+
+    private static void forEach(
+            ClusterState state, Service service, SortedSet<String> nodeIds, Consumer<GlobalSlot> action) {
+        var constraints =
+                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
+        for (var nodeId : nodeIds) {
+            var node = state.node(nodeId);
+            boolean fits = !NodeEligibility.evicts(node) && constraints.matches(node.orElseThrow());
+            action.accept(new GlobalSlot(service, Slot.global(service.getId(), nodeId), node, fits));
+        }
+    }
+
+    /** For a node that does not fit: stops its active tasks, or removes all if the node is gone. */
+    public void evict(SlotTasks tasks, Predicate<Task> active, ChangeSetBuilder changes) {
+        for (var task : tasks.tasks()) {
+            if (node.isEmpty() || active.test(task)) {
+                var stopped = NewTasks.desire(task, node.isEmpty() ? TaskState.TASK_REMOVE : TaskState.TASK_SHUTDOWN);
+                if (!stopped.equals(task)) {
+                    changes.update(stopped);
+                }
+            }
+        }
+    }
+}
