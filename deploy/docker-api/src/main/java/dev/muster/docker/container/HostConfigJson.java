@@ -5,6 +5,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
 import dev.muster.api.Mount;
+import dev.muster.docker.form.ContainerForms;
 import dev.muster.worker.container.StandaloneChanges;
 import dev.muster.worker.container.TaskContainer;
 import java.util.ArrayList;
@@ -153,21 +154,7 @@ final class HostConfigJson {
         } else {
             json.putNull("PidsLimit");
         }
-        var devices = json.putArray("Devices");
-        container
-                .spec()
-                .getDevicesList()
-                .forEach(device -> devices.addObject()
-                        .put("PathOnHost", device.getSource())
-                        .put("PathInContainer", device.getTarget())
-                        .put("CgroupPermissions", device.getPermissions()));
-        var ulimits = json.putArray("Ulimits");
-        container
-                .spec()
-                .getUlimitsList()
-                .forEach(limit -> ulimits.addObject()
-                        .put("Name", limit.getName())
-                        .put("Hard", limit.getHard())
-                        .put("Soft", limit.getSoft()));
+        json.set("Devices", ContainerForms.DEVICE.writeAll(container.spec().getDevicesList()));
+        json.set("Ulimits", ContainerForms.ULIMIT.writeAll(container.spec().getUlimitsList()));
     }
 }

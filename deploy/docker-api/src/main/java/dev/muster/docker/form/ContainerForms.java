@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The form of a {@link ContainerSpec} and of what is in it. Registry credentials have no form: they are never shown. */
-final class ContainerForms {
+public final class ContainerForms {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final NullNode NULL = NullNode.getInstance();
 
@@ -139,11 +139,11 @@ final class ContainerForms {
             .always("ConfigID")
             .always("ConfigName");
 
-    static final Form<Ulimit> ULIMIT =
+    public static final Form<Ulimit> ULIMIT =
             Form.of(Ulimit.getDefaultInstance()).always("Name").always("Hard").always("Soft");
 
     /** The form that the API uses for a stand-alone container: Docker's services have no devices. */
-    static final Form<Device> DEVICE = Form.of(Device.getDefaultInstance())
+    public static final Form<Device> DEVICE = Form.of(Device.getDefaultInstance())
             .always("PathOnHost", "source")
             .always("PathInContainer", "target")
             .always("CgroupPermissions", "permissions");
