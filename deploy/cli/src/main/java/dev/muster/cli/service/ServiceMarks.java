@@ -11,6 +11,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
@@ -56,14 +57,9 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
         var update = service.getUpdateStatus().getState();
         return update == UpdateStatus.State.UPDATING
                 || update == UpdateStatus.State.ROLLBACK_STARTED
-                || endedWithFailures(service)
+                || UpdateMessages.completedWithFailures(service.getUpdateStatus())
                 || (mayComplete(service)
                         && (service.getSpec().hasGlobal() || counts.getRunning() < counts.getDesired()));
-    }
-
-    private static boolean endedWithFailures(Service service) {
-        return service.getUpdateStatus().hasCompletedAt()
-                && service.getUpdateStatus().getMessage().endsWith(" failed");
     }
 
     /** Whether a task may end for good. A job is left out: its count shows its completions. */
@@ -78,14 +74,15 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
     String of(Service service) {
         List<Task> own = tasks.getOrDefault(service.getId(), List.of());
         String failed = mayComplete(service) ? count(own, ServiceMarks::hasFailed, "failed") : "";
-        String outdated =
-                endedWithFailures(service) ? count(own, slot -> isOutdated(service, slot), "not updated") : "";
+        String outdated = UpdateMessages.completedWithFailures(service.getUpdateStatus())
+                ? count(own, slot -> isOutdated(service, slot), "not updated")
+                : "";
         return failed + outdated + update(service.getUpdateStatus(), own);
     }
 
     private static String update(UpdateStatus status, List<Task> tasks) {
         // While an update waits for another service, it creates no task.
-        boolean waits = status.getMessage().contains("; it waits for ")
+        boolean waits = UpdateMessages.isWaiting(status)
                 || tasks.stream()
                         .anyMatch(task -> isActiveIn(task, TaskState.TASK_PENDING)
                                 && !task.getStatus().getErr().isEmpty());

@@ -6,6 +6,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.TaskUpdate;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
+import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateProgress;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.dependency.Dependencies;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -39,9 +41,6 @@ import java.util.random.RandomGenerator;
  */
 final class UpdateRun {
     static final String ORIGIN = "update";
-
-    /** Separates a status message from the text that says what the update waits for. */
-    private static final String OBSTACLE = "; it ";
 
     /** Slots begun in one pass. */
     private static final int MAX_BEGUN = 200;
@@ -119,7 +118,10 @@ final class UpdateRun {
             awaited = Optional.of("waits for a task of this version to run");
         }
         book.nextRetry(now).ifPresent(retry -> decision = decision.orWakeAt(retry));
-        var status = waiting(service.getUpdateStatus(), awaited);
+        var status = service.getUpdateStatus().toBuilder()
+                .setMessage(
+                        UpdateMessages.withObstacle(service.getUpdateStatus().getMessage(), awaited))
+                .build();
         return status.equals(service.getUpdateStatus()) ? decided() : write(status, service.getUpdateProgress());
     }
 
@@ -181,18 +183,11 @@ final class UpdateRun {
         }
     }
 
-    /** The status with the obstacle appended to its message, or removed from it. */
-    private static UpdateStatus waiting(UpdateStatus status, Optional<String> obstacle) {
-        var message = status.getMessage().split(OBSTACLE + "waits for ", 2)[0];
-        return status.toBuilder()
-                .setMessage(message + obstacle.map(OBSTACLE::concat).orElse(""))
-                .build();
-    }
-
     /** Notes what became of the slots that were begun, and ends the old tasks of those where the new one runs. */
     private void settle(StartedSlots book, Map<Slot, SlotTasks> slots, boolean paused) {
         boolean proven = book.bySlot().values().stream().anyMatch(progress -> progress.stage() == Stage.RAN);
         book.bySlot().forEach((slot, progress) -> {
+            var tasks = Objects.requireNonNull(slots.get(slot));
             var task = state.task(progress.taskId());
             task.ifPresent(noted -> changes.note(slot, noted, progress.mark()));
             if (progress.stage() == Stage.WAITING) {
@@ -202,12 +197,12 @@ final class UpdateRun {
             }
             if (proven && progress.placeless() && progress.alone()) {
                 // An old task that waits for a node as well is needed only until the new version runs somewhere.
-                task.ifPresent(waiting -> changes.stopOthers(slots.get(slot), waiting));
+                task.ifPresent(waiting -> changes.stopOthers(tasks, waiting));
             }
             if (progress.placeless() && !paused) {
-                task.ifPresent(waiting -> changes.makeRoom(slots.get(slot), waiting, progress.mark()));
+                task.ifPresent(waiting -> changes.makeRoom(tasks, waiting, progress.mark()));
             } else if (!paused || progress.stage() != Stage.FAILED) {
-                changes.retireOld(slots.get(slot));
+                changes.retireOld(tasks);
             }
         });
     }
@@ -291,15 +286,12 @@ final class UpdateRun {
         if (until.isPresent() && now.isBefore(until.get())) {
             return decided().orWakeAt(until.get());
         }
-        long failed = book.failedSlots();
         return write(
                 service.getUpdateStatus().toBuilder()
                         .setState(rollback ? UpdateStatus.State.ROLLBACK_COMPLETED : UpdateStatus.State.COMPLETED)
                         .setCompletedAt(Timestamps.of(now))
-                        .setMessage((rollback ? "rollback completed" : "update completed")
-                                + (failed == 0
-                                        ? ""
-                                        : "; " + failed + (failed == 1 ? " task has" : " tasks have") + " failed"))
+                        .setMessage(UpdateMessages.withFailures(
+                                rollback ? "rollback completed" : "update completed", book.failedSlots()))
                         .build(),
                 service.getUpdateProgress());
     }
