@@ -72,19 +72,19 @@ final class UpdateRun {
         }
         var slots = found.get();
         var dirty = UpdatableSlots.dirty(state, service, slots);
-        var book = StartedSlots.read(state, service, slots, settings, now);
+        var started = StartedSlots.read(state, service, slots, settings, now);
         return switch (service.getUpdateStatus().getState()) {
             case PAUSED, ROLLBACK_PAUSED -> {
                 // Slots that were already started are still finished.
-                settle(book, slots, true);
+                settle(started, slots, true);
                 yield decided();
             }
             case UPDATING, ROLLBACK_STARTED ->
                 StartedSlots.isAbout(service)
-                        ? goOn(book, slots, dirty)
+                        ? proceed(started, slots, dirty)
                         : write(service.getUpdateStatus(), StartedSlots.begin(state, service, dirty.size()));
             case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED -> {
-                int open = open(book, dirty).size();
+                int open = open(started, dirty).size();
                 if (open > 0) {
                     yield write(begun(), StartedSlots.begin(state, service, open));
                 }
@@ -103,21 +103,21 @@ final class UpdateRun {
                 .build();
     }
 
-    private Decision goOn(StartedSlots book, Map<Slot, SlotTasks> slots, List<SlotTasks> dirty) {
-        settle(book, slots, false);
-        if (book.failedTooOften()) {
-            return giveUp(book);
+    private Decision proceed(StartedSlots started, Map<Slot, SlotTasks> slots, List<SlotTasks> dirty) {
+        settle(started, slots, false);
+        if (started.failedTooOften()) {
+            return giveUp(started);
         }
         var obstacle = dirty.isEmpty() ? Optional.<String>empty() : Dependencies.obstacle(state, service);
-        boolean more = beginSlots(book, dirty, obstacle.isPresent());
+        boolean more = beginSlots(started, dirty, obstacle.isPresent());
         var awaited = more ? obstacle : Optional.<String>empty();
-        if (!more && isDone(book, slots)) {
-            if (!hasOnlyFailed(book, slots)) {
-                return complete(book);
+        if (!more && isDone(started, slots)) {
+            if (!hasOnlyFailed(started, slots)) {
+                return complete(started);
             }
             awaited = Optional.of("waits for a task of this version to run");
         }
-        book.nextRetry(now).ifPresent(retry -> decision = decision.orWakeAt(retry));
+        started.nextRetry(now).ifPresent(retry -> decision = decision.orWakeAt(retry));
         var status = service.getUpdateStatus().toBuilder()
                 .setMessage(
                         UpdateMessages.withObstacle(service.getUpdateStatus().getMessage(), awaited))
@@ -126,9 +126,9 @@ final class UpdateRun {
     }
 
     /** Whether no task of the update has run, and the service goes on with old tasks or with further attempts. */
-    private boolean hasOnlyFailed(StartedSlots book, Map<Slot, SlotTasks> slots) {
-        return book.failedSlots() > 0
-                && book.bySlot().values().stream()
+    private boolean hasOnlyFailed(StartedSlots started, Map<Slot, SlotTasks> slots) {
+        return started.failedSlots() > 0
+                && started.bySlot().values().stream()
                         .noneMatch(progress -> progress.mark().hasRanAt())
                 && slots.values().stream().anyMatch(SlotTasks::isAlive)
                 && slots.values().stream()
@@ -138,11 +138,11 @@ final class UpdateRun {
     }
 
     /** Whether no slot has to be waited for any more. Begins to watch the slots that are not known to work. */
-    private boolean isDone(StartedSlots book, Map<Slot, SlotTasks> slots) {
+    private boolean isDone(StartedSlots started, Map<Slot, SlotTasks> slots) {
         boolean done = true;
         int watched = 0;
         for (var slot : slots.values()) {
-            var progress = book.bySlot().get(slot.slot());
+            var progress = started.bySlot().get(slot.slot());
             if (progress != null) {
                 done &= isDone(slot, progress);
             } else if (slot.isAlive() && slot.living().stream().noneMatch(TaskStates::up)) {
@@ -184,9 +184,9 @@ final class UpdateRun {
     }
 
     /** Notes what became of the slots that were begun, and ends the old tasks of those where the new one runs. */
-    private void settle(StartedSlots book, Map<Slot, SlotTasks> slots, boolean paused) {
-        boolean proven = book.bySlot().values().stream().anyMatch(progress -> progress.stage() == Stage.RAN);
-        book.bySlot().forEach((slot, progress) -> {
+    private void settle(StartedSlots started, Map<Slot, SlotTasks> slots, boolean paused) {
+        boolean proven = started.bySlot().values().stream().anyMatch(progress -> progress.stage() == Stage.RAN);
+        started.bySlot().forEach((slot, progress) -> {
             var tasks = Objects.requireNonNull(slots.get(slot));
             var task = state.task(progress.taskId());
             task.ifPresent(noted -> changes.note(slot, noted, progress.mark()));
@@ -208,9 +208,9 @@ final class UpdateRun {
     }
 
     /** Outdated slots that are still to be begun, first those in which nothing runs: nobody misses their tasks. */
-    private List<SlotTasks> open(StartedSlots book, List<SlotTasks> dirty) {
+    private List<SlotTasks> open(StartedSlots started, List<SlotTasks> dirty) {
         return dirty.stream()
-                .filter(slot -> !book.has(slot, now))
+                .filter(slot -> !started.has(slot, now))
                 .sorted(Comparator.comparing(slot -> slot.furthest().isPresent()))
                 .toList();
     }
@@ -226,10 +226,10 @@ final class UpdateRun {
      * @param waits whether new tasks would have to wait for another service: only slots in which nothing runs are begun
      *     then
      */
-    private boolean beginSlots(StartedSlots book, List<SlotTasks> dirty, boolean waits) {
-        var left = open(book, dirty);
+    private boolean beginSlots(StartedSlots started, List<SlotTasks> dirty, boolean waits) {
+        var left = open(started, dirty);
         var open = waits ? left.stream().filter(UpdateRun::isIdle).toList() : left;
-        long busy = book.busy(now);
+        long busy = started.busy(now);
         int begun = 0;
         while (begun < open.size() && begun < MAX_BEGUN && settings.hasRoom(busy)) {
             changes.begin(open.get(begun), service.getUpdateProgress().getRun());
@@ -246,13 +246,13 @@ final class UpdateRun {
                                         : MAX_BEGUN)
                         .forEach(changes::pullAhead);
             }
-            book.nextFree(now).ifPresent(free -> decision = decision.orWakeAt(free));
+            started.nextFree(now).ifPresent(free -> decision = decision.orWakeAt(free));
         }
         return !left.isEmpty();
     }
 
-    private Decision giveUp(StartedSlots book) {
-        var failures = book.failures();
+    private Decision giveUp(StartedSlots started) {
+        var failures = started.failures();
         var cause = " due to failure or early termination of task " + failures.getLast();
         if (settings.action() == UpdateConfig.FailureAction.ROLLBACK && rollback) {
             return pause(failures, "rollback paused" + cause);
@@ -281,8 +281,8 @@ final class UpdateRun {
     }
 
     /** Ends the update once nothing of it needs to be watched any more. */
-    private Decision complete(StartedSlots book) {
-        var until = book.watchedUntil();
+    private Decision complete(StartedSlots started) {
+        var until = started.watchedUntil();
         if (until.isPresent() && now.isBefore(until.get())) {
             return decided().orWakeAt(until.get());
         }
@@ -291,7 +291,7 @@ final class UpdateRun {
                         .setState(rollback ? UpdateStatus.State.ROLLBACK_COMPLETED : UpdateStatus.State.COMPLETED)
                         .setCompletedAt(Timestamps.of(now))
                         .setMessage(UpdateMessages.withFailures(
-                                rollback ? "rollback completed" : "update completed", book.failedSlots()))
+                                rollback ? "rollback completed" : "update completed", started.failedSlots()))
                         .build(),
                 service.getUpdateProgress());
     }
