@@ -57,23 +57,23 @@ public record StackFiles(
 
     /** The specs of the stack with this name. */
     public StackResult specs(String stack) {
-        LoadContext surroundings = surroundings();
-        Optional<Value.Mapping> merged = load(surroundings, true);
-        Optional<StackSpec> specs = merged.map(new StackConverter(stack, surroundings)::convert);
-        checkEncoding(surroundings);
-        Variables variables = surroundings.variables();
+        LoadContext context = context();
+        Optional<Value.Mapping> merged = load(context, true);
+        Optional<StackSpec> specs = merged.map(new StackConverter(stack, context)::convert);
+        checkEncoding(context);
+        Variables variables = context.variables();
         Map<Boolean, List<String>> byValue = variables.names().stream()
                 .sorted()
                 .collect(Collectors.partitioningBy(
                         name -> !variables.named(name).orElse("").isEmpty()));
-        return surroundings.problems().none() && specs.isPresent()
+        return context.problems().none() && specs.isPresent()
                 ? new StackResult.Parsed(
                         specs.get(),
-                        surroundings.warnings(),
+                        context.warnings(),
                         new Places(new Namespace(stack), merged.get()),
                         byValue.getOrDefault(true, List.of()),
                         byValue.getOrDefault(false, List.of()))
-                : new StackResult.Invalid(surroundings.problems().all());
+                : new StackResult.Invalid(context.problems().all());
     }
 
     /**
@@ -81,43 +81,43 @@ public record StackFiles(
      * refuse.
      */
     public StackResult config(boolean interpolate) {
-        LoadContext surroundings = surroundings();
-        Optional<Value.Mapping> merged = load(surroundings, interpolate);
+        LoadContext context = context();
+        Optional<Value.Mapping> merged = load(context, interpolate);
         if (merged.isEmpty()) {
-            return new StackResult.Invalid(surroundings.problems().all());
+            return new StackResult.Invalid(context.problems().all());
         }
         // The name is not part of Docker's stack format: Docker's client would refuse output that has it.
         String yaml = YamlWriter.write(KeyOrder.arrange(merged.get().without("name")));
         if (interpolate) {
             merged.map(stack -> stack.without("name"))
                     .flatMap(stack -> Interpolation.readsAsTemplate(stack, options.dialect()))
-                    .ifPresent(text -> surroundings
+                    .ifPresent(text -> context
                             .warnings()
                             .add(text.at() + ": the output has a single $ here, and a deployment of it would fill in"
                                     + " a variable: write $$ there, or use --skip-interpolation"));
             // Drop the conversion's warnings: keys that a deployment ignores are still in the printed text.
             var deployment = new LoadContext(
                     directory,
-                    surroundings.variables(),
+                    context.variables(),
                     options.dialect(),
-                    contents(surroundings),
-                    surroundings.problems(),
+                    contents(context),
+                    context.problems(),
                     new ArrayList<>());
             StackSpec specs = new StackConverter(SOME_STACK, deployment).convert(merged.get());
-            if (surroundings.problems().none()) {
-                ManagerRules.check(specs, merged.get(), surroundings.problems());
+            if (context.problems().none()) {
+                ManagerRules.check(specs, merged.get(), context.problems());
             }
-            checkEncoding(surroundings);
+            checkEncoding(context);
         }
         return new StackResult.Rendered(
-                yaml, surroundings.warnings(), surroundings.problems().all());
+                yaml, context.warnings(), context.problems().all());
     }
 
     /** Refuses the variables in use whose bytes were not text. Such bytes arrive as lone surrogates. */
-    private void checkEncoding(LoadContext surroundings) {
-        for (String name : new TreeSet<>(surroundings.variables().names())) {
+    private void checkEncoding(LoadContext context) {
+        for (String name : new TreeSet<>(context.variables().names())) {
             if (!StandardCharsets.UTF_8.newEncoder().canEncode(environment.getOrDefault(name, ""))) {
-                surroundings
+                context
                         .problems()
                         .add(
                                 Position.start(sources.getFirst().name()),
@@ -127,22 +127,22 @@ public record StackFiles(
         }
     }
 
-    private LoadContext surroundings() {
-        var surroundings = new LoadContext(
+    private LoadContext context() {
+        var context = new LoadContext(
                 directory, Variables.of(environment), options.dialect(), files, new Problems(), new ArrayList<>());
-        Variables own = surroundings.variables();
+        Variables own = context.variables();
         if (!options.envFiles().isEmpty()) {
-            return surroundings.in(directory, own.with(options.envFiles(), surroundings));
+            return context.in(directory, own.with(options.envFiles(), context));
         }
         return options.dialect() == Dialect.COMPOSE
-                ? surroundings.in(directory, own.beside(directory, surroundings))
-                : surroundings;
+                ? context.in(directory, own.beside(directory, context))
+                : context;
     }
 
-    private Optional<Value.Mapping> load(LoadContext surroundings, boolean interpolate) {
-        Optional<Value.Mapping> merged = new StackLoader(surroundings, interpolate).load(sources, options.profiles());
+    private Optional<Value.Mapping> load(LoadContext context, boolean interpolate) {
+        Optional<Value.Mapping> merged = new StackLoader(context, interpolate).load(sources, options.profiles());
         if (options.envFiles().isEmpty()) {
-            sayWhatDotEnvSets(surroundings);
+            sayWhatDotEnvSets(context);
         }
         return merged;
     }
@@ -151,17 +151,17 @@ public record StackFiles(
      * Warns about variables that .env sets: Docker's {@code stack deploy} does not read that file, and a stack may rely
      * on that.
      */
-    private void sayWhatDotEnvSets(LoadContext surroundings) {
+    private void sayWhatDotEnvSets(LoadContext context) {
         String path = Path.of(directory, ".env").toString();
-        List<String> read = surroundings.variables().ofFiles();
+        List<String> read = context.variables().ofFiles();
         if (!read.isEmpty()) {
-            surroundings.warnings().add(path + " sets " + String.join(", ", read));
+            context.warnings().add(path + " sets " + String.join(", ", read));
         }
         if (options.dialect() == Dialect.SWARM) {
             Variables other = Variables.of(environment).with(List.of(path), files, new Problems(), new Problems());
-            other.used(surroundings.variables().names());
+            other.used(context.variables().names());
             if (!other.ofFiles().isEmpty()) {
-                surroundings
+                context
                         .warnings()
                         .add(path + " sets " + String.join(", ", other.ofFiles())
                                 + ", but stack files do not use it: load it first with `set -a; . " + path
@@ -171,12 +171,12 @@ public record StackFiles(
     }
 
     /** The files of secrets are often only on the host that deploys the stack: a missing file gets a warning here. */
-    private FileReader contents(LoadContext surroundings) {
+    private FileReader contents(LoadContext context) {
         return (path, most) -> {
             try {
                 return files.read(path, most);
             } catch (NoSuchFileException _) {
-                surroundings.warnings().add("open " + path + ": no such file or directory: a deployment needs it");
+                context.warnings().add("open " + path + ": no such file or directory: a deployment needs it");
                 return new byte[1];
             }
         };

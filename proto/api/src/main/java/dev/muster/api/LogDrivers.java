@@ -59,7 +59,7 @@ final class LogDrivers {
                         + String.join(", ", LogSettings.DRIVERS));
         };
         options.word("mode", "blocking", "non-blocking");
-        mostWaitingBytes();
+        maxWaitingBytes();
         var rotation = driver.equals("json-file")
                 ? rotation("", "10m", 3, false)
                 : rotation(target.isPresent() ? "cache-" : "", "20m", 5, true);
@@ -74,12 +74,12 @@ final class LogDrivers {
                 options.truth(prefix + "compress", compress));
     }
 
-    private long mostWaitingBytes() {
+    private long maxWaitingBytes() {
         return options.size("max-buffer-size", "1000t");
     }
 
     private LogTarget target(Address address, LogTarget.Format format, Tls tls, Timing timing) {
-        return new LogTarget(address, format, tls, timing, !options.truth("cache-disabled", false), mostWaitingBytes());
+        return new LogTarget(address, format, tls, timing, !options.truth("cache-disabled", false), maxWaitingBytes());
     }
 
     private LogTarget syslog() {

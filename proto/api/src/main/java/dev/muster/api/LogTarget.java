@@ -6,10 +6,10 @@ import java.time.Duration;
  * The server that a log driver sends lines to.
  *
  * @param keepsSent if false, files are deleted when their lines have been delivered
- * @param mostWaitingBytes how much of the local log is sent after an outage of the server
+ * @param maxWaitingBytes how much of the local log is sent after an outage of the server
  */
 public record LogTarget(
-        Address address, Format format, Tls tls, Timing timing, boolean keepsSent, long mostWaitingBytes) {
+        Address address, Format format, Tls tls, Timing timing, boolean keepsSent, long maxWaitingBytes) {
 
     /** How a server is reached. */
     public enum Transport {

@@ -19,13 +19,13 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     private final Supplier<NodeIdentity> own;
     private final InstantSource clock;
     private final Optional<NodeRole> required;
-    private final RevokedNodes barred;
+    private final RevokedNodes revoked;
 
-    ClusterTrust(Supplier<NodeIdentity> own, InstantSource clock, Optional<NodeRole> required, RevokedNodes barred) {
+    ClusterTrust(Supplier<NodeIdentity> own, InstantSource clock, Optional<NodeRole> required, RevokedNodes revoked) {
         this.own = own;
         this.clock = clock;
         this.required = required;
-        this.barred = barred;
+        this.revoked = revoked;
     }
 
     private void check(X509Certificate[] chain, Optional<NodeRole> role) throws CertificateException {
@@ -34,7 +34,7 @@ final class ClusterTrust extends X509ExtendedTrustManager {
         if (!peer.clusterId().equals(identity.clusterId())) {
             throw new CertificateException("node " + peer.nodeId() + " belongs to another cluster");
         }
-        if (barred.test(peer.nodeId(), chain[0].getNotBefore().toInstant())) {
+        if (revoked.test(peer.nodeId(), chain[0].getNotBefore().toInstant())) {
             throw new CertificateException(
                     "node " + peer.nodeId() + " is no longer a manager, or is not the expected manager");
         }

@@ -69,8 +69,8 @@ public final class Enrollment {
                 .setToken(token)
                 .setAvailability(availability)
                 .build();
-        var patience = timeout.compareTo(RESTART) < 0 ? timeout : RESTART;
-        return attempt(managers, timeout, patience, address -> {
+        var shortTimeout = timeout.compareTo(RESTART) < 0 ? timeout : RESTART;
+        return attempt(managers, timeout, shortTimeout, address -> {
             var roots = fetchRoots(address, joinToken);
             var tls = TlsContexts.anonymous(new PinnedRoot(roots, clock));
             return identity(keys, issue(address, tls, request), roots);
@@ -136,11 +136,11 @@ public final class Enrollment {
         return new NodeIdentity(keys.getPrivate(), chain, roots);
     }
 
-    /** @param patience the shorter timeout for addresses at which no manager seems to exist */
+    /** @param shortTimeout the shorter timeout for addresses at which no manager seems to exist */
     private NodeIdentity attempt(
             List<String> managers,
             Duration timeout,
-            Duration patience,
+            Duration shortTimeout,
             Function<ManagerAddress, NodeIdentity> attempt) {
         var addresses = parse(managers);
         var began = nanoTime.getAsLong();
@@ -154,7 +154,7 @@ public final class Enrollment {
                 } catch (StatusRuntimeException e) {
                     var cause = temporary(e);
                     unreachable.add(address.text() + " (" + text(cause) + ")");
-                    wait = longer(wait, worth(cause, timeout, patience));
+                    wait = longer(wait, retryTimeout(cause, timeout, shortTimeout));
                 }
             }
             var left = wait.toNanos() - (nanoTime.getAsLong() - began);
@@ -203,10 +203,10 @@ public final class Enrollment {
     }
 
     /** How long an address is retried. An unknown name, or the port of another program, gets the shorter timeout. */
-    private static Duration worth(Throwable cause, Duration timeout, Duration patience) {
+    private static Duration retryTimeout(Throwable cause, Duration timeout, Duration shortTimeout) {
         boolean refused = cause instanceof ConnectException
                 && String.valueOf(cause.getMessage()).contains("refused");
-        return refused || cause instanceof UnknownHostException || cause instanceof SSLException ? patience : timeout;
+        return refused || cause instanceof UnknownHostException || cause instanceof SSLException ? shortTimeout : timeout;
     }
 
     private static Duration longer(Duration one, Duration other) {

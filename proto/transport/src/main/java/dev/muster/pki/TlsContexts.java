@@ -59,10 +59,10 @@ public final class TlsContexts {
     /**
      * Trusts only managers of the cluster that were not removed or demoted.
      *
-     * @param barred called at each handshake
+     * @param revoked called at each handshake
      */
-    public X509ExtendedTrustManager managersOnly(RevokedNodes barred) {
-        return new ClusterTrust(key::identity, clock, Optional.of(NodeRole.ROLE_MANAGER), barred);
+    public X509ExtendedTrustManager managersOnly(RevokedNodes revoked) {
+        return new ClusterTrust(key::identity, clock, Optional.of(NodeRole.ROLE_MANAGER), revoked);
     }
 
     /** For a gRPC server. A client may come without a certificate: which calls it can make is checked per call. */

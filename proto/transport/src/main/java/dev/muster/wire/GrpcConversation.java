@@ -26,9 +26,9 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
     private final Condition changed = lock.newCondition();
 
     // Guarded by the lock. It never holds more messages than were requested.
-    private final Deque<H> heard = new ArrayDeque<>();
+    private final Deque<H> received = new ArrayDeque<>();
     private Optional<String> broken = Optional.empty();
-    private boolean allHeard;
+    private boolean allReceived;
     private boolean ended;
 
     private @Nullable CallStreamObserver<S> call;
@@ -38,7 +38,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
     /** Starts a call. A failure to connect shows only when the conversation is used. */
     public static <S, H> GrpcConversation<S, H> open(Function<StreamObserver<H>, StreamObserver<S>> method) {
         var conversation = new GrpcConversation<S, H>();
-        var _ = method.apply(conversation.new Answers());
+        var _ = method.apply(conversation.new ClientReceiver());
         return conversation;
     }
 
@@ -56,29 +56,29 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
 
     /** The observer that receives the client's messages of a call that is served here. */
     public StreamObserver<H> requests() {
-        return new Hearing();
+        return new Receiver();
     }
 
-    private class Hearing implements StreamObserver<H> {
+    private class Receiver implements StreamObserver<H> {
         @Override
         public void onNext(H message) {
-            change(() -> heard.add(message));
+            change(() -> received.add(message));
         }
 
         @Override
         public void onError(Throwable failure) {
             var status = Status.fromThrowable(failure);
-            var words = status.getDescription();
-            breakOff(words == null ? status.getCode().toString() : words);
+            var description = status.getDescription();
+            breakOff(description == null ? status.getCode().toString() : description);
         }
 
         @Override
         public void onCompleted() {
-            change(() -> allHeard = true);
+            change(() -> allReceived = true);
         }
     }
 
-    private final class Answers extends Hearing implements ClientResponseObserver<S, H> {
+    private final class ClientReceiver extends Receiver implements ClientResponseObserver<S, H> {
         @Override
         public void beforeStart(ClientCallStreamObserver<S> started) {
             started.disableAutoRequestWithInitial(AHEAD);
@@ -123,7 +123,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
         try {
             while (broken.isEmpty() && !ended && !call().isReady()) {
                 // A call that has ended never becomes ready again.
-                if (allHeard && call() instanceof ClientCallStreamObserver) {
+                if (allReceived && call() instanceof ClientCallStreamObserver) {
                     throw new IOException("the other side has ended the call");
                 }
                 changed.await();
@@ -144,14 +144,14 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
     public Optional<H> next() throws IOException {
         lock.lock();
         try {
-            while (heard.isEmpty()) {
-                if (allHeard) {
+            while (received.isEmpty()) {
+                if (allReceived) {
                     return Optional.empty();
                 }
                 requireUnbroken();
                 changed.await();
             }
-            var message = heard.removeFirst();
+            var message = received.removeFirst();
             call().request(1);
             return Optional.of(message);
         } catch (InterruptedException e) {
@@ -200,7 +200,7 @@ public final class GrpcConversation<S, H> implements Conversation<S, H> {
                 return;
             }
             ended = true;
-            if (allHeard) {
+            if (allReceived) {
                 call().onCompleted();
             } else {
                 call().onError(Status.CANCELLED

@@ -25,10 +25,10 @@ final class ComposeContainer {
     private static final String SHARED_MEMORY = "/dev/shm";
     private static final int MAX_PROFILE_BYTES = 1 << 20;
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
 
-    ComposeContainer(LoadContext surroundings) {
-        this.surroundings = surroundings;
+    ComposeContainer(LoadContext context) {
+        this.context = context;
     }
 
     void put(String name, Value.Mapping service, ContainerSpec.Builder container) {
@@ -60,7 +60,7 @@ final class ComposeContainer {
     }
 
     private void ignore(Value.Scalar written, String key, String hint) {
-        surroundings
+        context
                 .warnings()
                 .add(written.at() + ": " + key + ": " + written.text() + " has no effect (" + hint + ")");
     }
@@ -94,12 +94,12 @@ final class ComposeContainer {
     }
 
     private void profile(String service, Value.Scalar written, String path, Privileges.Builder privileges) {
-        String file = surroundings.absolute(path);
+        String file = context.absolute(path);
         try {
             privileges.setSeccompProfile(
-                    ByteString.copyFrom(surroundings.files().read(file, MAX_PROFILE_BYTES)));
+                    ByteString.copyFrom(context.files().read(file, MAX_PROFILE_BYTES)));
         } catch (IOException failure) {
-            surroundings.problems().add(written.at(), "service " + service + ": " + LoadContext.reason(file, failure));
+            context.problems().add(written.at(), "service " + service + ": " + LoadContext.reason(file, failure));
         }
     }
 
@@ -117,7 +117,7 @@ final class ComposeContainer {
                             .setSizeBytes(ByteSize.parse(size.text()))
                             .setMode(01777)));
         } catch (SyntaxFailure failure) {
-            surroundings
+            context
                     .problems()
                     .add(size.at(), "service " + service + ": shm_size: " + failure.getMessage(), "such as 256m");
         }

@@ -10,10 +10,10 @@ import dev.muster.stack.load.LoadContext;
 /** A service's {@code network_mode}, which stock stack files ignore. */
 final class NetworkModes {
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
 
-    NetworkModes(LoadContext surroundings) {
-        this.surroundings = surroundings;
+    NetworkModes(LoadContext context) {
+        this.context = context;
     }
 
     /** Whether the service is in no overlay network. */
@@ -27,25 +27,25 @@ final class NetworkModes {
         String what = "service " + name + ": network_mode: " + mode;
         var at = service.scalar("network_mode").map(Value::at).orElse(service.at());
         if (mode.equals("bridge") || mode.equals("default")) {
-            surroundings.warnings().add(at + ": " + what + " has no effect: the service is in the stack's networks");
+            context.warnings().add(at + ": " + what + " has no effect: the service is in the stack's networks");
         } else if (!isAlone(service)) {
             if (!mode.isEmpty()) {
                 String hint = mode.matches("(service|container):.*")
                         ? "tasks cannot share a network stack: let the services reach each other by name"
                         : "expected host or none; join other networks with networks:";
-                surroundings.problems().add(at, what + " is not supported", hint);
+                context.problems().add(at, what + " is not supported", hint);
             }
         } else if (service.mapping("networks")
                 .filter(some -> !some.fields().isEmpty())
                 .isPresent()) {
-            surroundings.problems().add(at, what + " cannot be combined with networks", "remove one of them");
+            context.problems().add(at, what + " cannot be combined with networks", "remove one of them");
         } else {
             spec.getTaskBuilder().clearNetworks().addNetworksBuilder().setTarget(mode);
             boolean host = mode.equals(PredefinedNetwork.HOST.word());
             var ports = spec.getEndpoint().getPortsList();
             var kept = ports.stream().filter(port -> host && isOfHost(port)).toList();
             if (kept.size() < ports.size()) {
-                surroundings
+                context
                         .warnings()
                         .add(service.keyAt("ports") + ": " + what + " publishes no ports"
                                 + (host ? ": the service listens on its node by itself" : ""));

@@ -27,15 +27,15 @@ final class ObjectConverter {
     private static final String OVERLAY = "overlay";
 
     private final Namespace namespace;
-    private final LoadContext surroundings;
+    private final LoadContext context;
     private final Problems problems;
     private final List<String> warnings;
 
-    ObjectConverter(Namespace namespace, LoadContext surroundings) {
+    ObjectConverter(Namespace namespace, LoadContext context) {
         this.namespace = namespace;
-        this.surroundings = surroundings;
-        this.problems = surroundings.problems();
-        this.warnings = surroundings.warnings();
+        this.context = context;
+        this.problems = context.problems();
+        this.warnings = context.warnings();
     }
 
     NetworkSpec network(String name, Value.Mapping entry) {
@@ -126,7 +126,7 @@ final class ObjectConverter {
         }
         if (variable.isPresent()) {
             Optional<String> value =
-                    surroundings.variables().named(variable.get().text());
+                    context.variables().named(variable.get().text());
             if (value.isEmpty()) {
                 String message =
                         kind + " " + name + ": the variable " + variable.get().text() + " is not set";
@@ -138,7 +138,7 @@ final class ObjectConverter {
         String what = kind + " " + name + ": open " + path + ": ";
         Value.Scalar file = entry.scalar("file").orElseThrow();
         try {
-            byte[] content = surroundings.files().read(path, MAX_BYTES);
+            byte[] content = context.files().read(path, MAX_BYTES);
             if (content.length <= MAX_BYTES) {
                 warnUtf16(path, file, content);
                 return ByteString.copyFrom(content);

@@ -44,7 +44,7 @@ final class ServiceConverter {
 
     private final Namespace namespace;
     private final Value.Mapping stack;
-    private final LoadContext surroundings;
+    private final LoadContext context;
     private final Problems problems;
     private final DeployConverter deploys;
     private final VolumeConverter volumes;
@@ -55,15 +55,15 @@ final class ServiceConverter {
     /** Empty for stock stack files too. */
     private final Optional<ExtraAliases> names;
 
-    ServiceConverter(Namespace namespace, Value.Mapping stack, LoadContext surroundings) {
+    ServiceConverter(Namespace namespace, Value.Mapping stack, LoadContext context) {
         this.namespace = namespace;
         this.stack = stack;
-        this.surroundings = surroundings;
-        this.problems = surroundings.problems();
-        this.dependencies = surroundings.dialect() == Dialect.COMPOSE
-                ? Optional.of(new Dependencies(namespace, stack, surroundings.warnings()))
+        this.context = context;
+        this.problems = context.problems();
+        this.dependencies = context.dialect() == Dialect.COMPOSE
+                ? Optional.of(new Dependencies(namespace, stack, context.warnings()))
                 : Optional.empty();
-        this.names = dependencies.map(_ -> new ExtraAliases(stack, surroundings.warnings()));
+        this.names = dependencies.map(_ -> new ExtraAliases(stack, context.warnings()));
         this.deploys = new DeployConverter(problems);
         this.volumes = new VolumeConverter(
                 namespace, stack.mapping("volumes").orElse(Value.Mapping.empty(stack.at())), problems);
@@ -108,8 +108,8 @@ final class ServiceConverter {
                         .setName(logging.text("driver"))
                         .putAllOptions(Namespace.texts(logging.mapping("options")))));
         spec.setTask(task);
-        if (surroundings.dialect() == Dialect.COMPOSE) {
-            new NetworkModes(surroundings).put(name, service, spec);
+        if (context.dialect() == Dialect.COMPOSE) {
+            new NetworkModes(context).put(name, service, spec);
         }
         return spec.build();
     }
@@ -165,7 +165,7 @@ final class ServiceConverter {
             TmpfsOption.mount((Value.Scalar) mount, name, problems).ifPresent(container::addMounts);
         }
         if (dependencies.isPresent()) {
-            new ComposeContainer(surroundings).put(name, service, container);
+            new ComposeContainer(context).put(name, service, container);
         }
         container.addAllSecrets(secrets(name, service));
         List<ConfigReference> configs = new ArrayList<>(configs(name, service));

@@ -17,28 +17,28 @@ import java.util.TreeSet;
 public final class StackConverter {
 
     private final Namespace namespace;
-    private final LoadContext surroundings;
+    private final LoadContext context;
 
-    public StackConverter(String stack, LoadContext surroundings) {
+    public StackConverter(String stack, LoadContext context) {
         this.namespace = new Namespace(stack);
-        this.surroundings = surroundings;
+        this.context = context;
     }
 
-    /** Adds to the surroundings' problems and warnings; the result counts only if there are no problems. */
+    /** Adds to the context's problems and warnings; the result counts only if there are no problems. */
     public StackSpec convert(Value.Mapping stack) {
-        surroundings.warnings().addAll(Ignored.warnings(stack, surroundings.dialect()));
-        if (surroundings.dialect() == Dialect.COMPOSE) {
-            Builds.check(stack, surroundings.problems());
+        context.warnings().addAll(Ignored.warnings(stack, context.dialect()));
+        if (context.dialect() == Dialect.COMPOSE) {
+            Builds.check(stack, context.problems());
         }
         stack.scalar("name").ifPresent(this::named);
         StackSpec.Builder result = StackSpec.newBuilder().setNamespace(namespace.name());
-        var services = new ServiceConverter(namespace, stack, surroundings);
-        var rules = new NodeRules(new Places(namespace, stack), surroundings.problems());
+        var services = new ServiceConverter(namespace, stack, context);
+        var rules = new NodeRules(new Places(namespace, stack), context.problems());
         entries(stack, "services").forEach((name, field) -> {
-            int before = surroundings.problems().all().size();
+            int before = context.problems().all().size();
             ServiceSpec service = services.convert(name, (Value.Mapping) field.value());
             result.addServices(service);
-            if (surroundings.problems().all().size() == before) {
+            if (context.problems().all().size() == before) {
                 rules.check(name, field, service);
             }
         });
@@ -52,7 +52,7 @@ public final class StackConverter {
         if (!name.text().equals(namespace.name())) {
             String message = name.at() + ": the name " + name.text() + " has no effect: the stack is deployed as "
                     + namespace.name();
-            surroundings.warnings().add(message);
+            context.warnings().add(message);
         }
     }
 
@@ -83,7 +83,7 @@ public final class StackConverter {
     }
 
     private ObjectConverter objectConverter() {
-        return new ObjectConverter(namespace, surroundings);
+        return new ObjectConverter(namespace, context);
     }
 
     private void objects(Value.Mapping stack, StackSpec.Builder result) {

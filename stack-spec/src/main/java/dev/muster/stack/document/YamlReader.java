@@ -91,8 +91,8 @@ public final class YamlReader {
         } catch (MarkedYAMLException broken) {
             Problem problem = BrokenYaml.explain(file, readable, broken);
             problems.add(problem.at(), problem.message(), problem.hint());
-        } catch (TooMuch bomb) {
-            problems.add(bomb.at, "yaml: " + bomb.getMessage());
+        } catch (LimitExceeded exceeded) {
+            problems.add(exceeded.at, "yaml: " + exceeded.getMessage());
         } catch (YAMLException broken) {
             String message =
                     String.valueOf(broken.getMessage()).lines().findFirst().orElse("");
@@ -114,13 +114,13 @@ public final class YamlReader {
     private Value convert(Node node, String path) {
         Position at = position(node.getStartMark());
         if (++values > MAX_VALUES) {
-            throw new TooMuch(at, "document contains excessive aliasing: more than " + MAX_VALUES + " values");
+            throw new LimitExceeded(at, "document contains excessive aliasing: more than " + MAX_VALUES + " values");
         }
         if (!open.add(node)) {
-            throw new TooMuch(at, "an anchor's value contains itself");
+            throw new LimitExceeded(at, "an anchor's value contains itself");
         }
         if (open.size() > MAX_DEPTH) {
-            throw new TooMuch(at, "nested deeper than " + MAX_DEPTH + " levels");
+            throw new LimitExceeded(at, "nested deeper than " + MAX_DEPTH + " levels");
         }
         if (!(node instanceof ScalarNode) && isOwn(node.getTag())) {
             passOver(node.getTag(), at);
@@ -261,10 +261,10 @@ public final class YamlReader {
     }
 
     /** Aborts a reading that exceeds a limit; never leaves this class. */
-    private static final class TooMuch extends RuntimeException {
+    private static final class LimitExceeded extends RuntimeException {
         private final transient Position at;
 
-        private TooMuch(Position at, String message) {
+        private LimitExceeded(Position at, String message) {
             super(message);
             this.at = at;
         }

@@ -64,8 +64,8 @@ public final class Template {
         var reading = new Template(environment, dialect);
         try {
             return new Outcome.Text(reading.fill(template), reading.variables);
-        } catch (Wrong wrong) {
-            return wrong.outcome;
+        } catch (InvalidTemplate invalid) {
+            return invalid.outcome;
         }
     }
 
@@ -74,7 +74,7 @@ public final class Template {
             return template;
         }
         if (++depth > MAX_DEPTH) {
-            throw new Wrong(new Outcome.Malformed("more than " + MAX_DEPTH + " levels of nested variables"));
+            throw new InvalidTemplate(new Outcome.Malformed("more than " + MAX_DEPTH + " levels of nested variables"));
         }
         StringBuilder text = new StringBuilder();
         int[] closing = dialect == Dialect.COMPOSE ? closing(template) : new int[template.length()];
@@ -91,7 +91,7 @@ public final class Template {
             int start = dollar + (braces ? 2 : 1);
             if (!name.region(start, template.length()).lookingAt()) {
                 if (braces || dialect == Dialect.SWARM) {
-                    throw new Wrong(new Outcome.Malformed(template));
+                    throw new InvalidTemplate(new Outcome.Malformed(template));
                 }
                 text.append('$');
                 from = start;
@@ -104,7 +104,7 @@ public final class Template {
                 close = template.length();
             }
             if (close < 0 || (braces && operator.isEmpty() && close != end)) {
-                throw new Wrong(new Outcome.Malformed(template));
+                throw new InvalidTemplate(new Outcome.Malformed(template));
             }
             text.append(value(name.group(), operator, template.substring(end + operator.length(), close)));
             from = braces ? close + 1 : close;
@@ -155,17 +155,17 @@ public final class Template {
         }
         String filled = dialect == Dialect.COMPOSE ? fill(argument) : argument;
         if (operator.endsWith("?")) {
-            throw new Wrong(new Outcome.Required(
+            throw new InvalidTemplate(new Outcome.Required(
                     "required variable " + name + " is missing a value" + (filled.isEmpty() ? "" : ": " + filled)));
         }
         return filled;
     }
 
     /** Aborts the reading of an invalid template; never leaves this class. */
-    private static final class Wrong extends RuntimeException {
+    private static final class InvalidTemplate extends RuntimeException {
         private final transient Outcome outcome;
 
-        private Wrong(Outcome outcome) {
+        private InvalidTemplate(Outcome outcome) {
             this.outcome = outcome;
         }
     }

@@ -19,15 +19,15 @@ final class ComposeKeys {
 
     private static final long DEFAULT_PERIOD_MICROS = 100_000;
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
 
-    private ComposeKeys(LoadContext surroundings) {
-        this.surroundings = surroundings;
+    private ComposeKeys(LoadContext context) {
+        this.context = context;
     }
 
     /** The merged stack, with the keys of stack files. */
-    static Value.Mapping normal(Value.Mapping stack, LoadContext surroundings) {
-        var keys = new ComposeKeys(surroundings);
+    static Value.Mapping normal(Value.Mapping stack, LoadContext context) {
+        var keys = new ComposeKeys(context);
         return stack.change(
                         "services",
                         services -> FileLoader.entries(
@@ -46,7 +46,7 @@ final class ComposeKeys {
                     .orElse(network);
         });
         if (!bridges.isEmpty()) {
-            surroundings
+            context
                     .warnings()
                     .add("driver: bridge makes an overlay network here, since services run on several nodes: "
                             + String.join(", ", bridges));
@@ -129,7 +129,7 @@ final class ComposeKeys {
             long bytes = ByteSize.parse(((Value.Scalar) size).text());
             return bytes == 0 ? Optional.empty() : Optional.of(Value.Scalar.of(size.at(), Long.toString(bytes)));
         } catch (SyntaxFailure failure) {
-            surroundings.problems().add(size.at(), "memory: " + failure.getMessage(), "expected a size such as 512m");
+            context.problems().add(size.at(), "memory: " + failure.getMessage(), "expected a size such as 512m");
             return Optional.empty();
         }
     }

@@ -35,24 +35,24 @@ final class EnvFileFormats {
      * @param format empty for the short form
      * @param known the variables that values may use
      */
-    static Reading read(String file, byte[] bytes, String format, Map<String, String> known, LoadContext surroundings) {
+    static Reading read(String file, byte[] bytes, String format, Map<String, String> known, LoadContext context) {
         var raw = new Attempt(true, file, bytes, known);
-        if (format.equals("raw") || surroundings.dialect() == Dialect.SWARM) {
-            return raw.take(surroundings);
+        if (format.equals("raw") || context.dialect() == Dialect.SWARM) {
+            return raw.take(context);
         }
         var compose = new Attempt(false, file, bytes, known);
         if (format.equals(COMPOSE)) {
-            return compose.take(surroundings);
+            return compose.take(context);
         }
         if (!raw.problems.none() && compose.problems.none()) {
             compose.warnings.add(
                     raw.problems.all().getFirst().at(),
                     "only Compose has such lines, so the whole file is read with quotes, comments and variables",
                     "write env_file: [{path: FILE}] to say so");
-            return compose.take(surroundings);
+            return compose.take(context);
         }
         warnOfDifferences(raw, compose.variables);
-        return raw.take(surroundings);
+        return raw.take(context);
     }
 
     private static void warnOfDifferences(Attempt raw, List<EnvLines.Variable> compose) {
@@ -96,9 +96,9 @@ final class EnvFileFormats {
                     : DotEnv.read(file, bytes, known, problems, warnings);
         }
 
-        Reading take(LoadContext surroundings) {
-            problems.all().forEach(surroundings.problems()::add);
-            surroundings.warn(warnings);
+        Reading take(LoadContext context) {
+            problems.all().forEach(context.problems()::add);
+            context.warn(warnings);
             return new Reading(variables, raw);
         }
     }

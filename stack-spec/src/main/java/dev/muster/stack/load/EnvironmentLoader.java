@@ -21,10 +21,10 @@ final class EnvironmentLoader {
 
     private static final int MAX_BYTES = 1 << 20;
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
 
-    EnvironmentLoader(LoadContext surroundings) {
-        this.surroundings = surroundings;
+    EnvironmentLoader(LoadContext context) {
+        this.context = context;
     }
 
     Value.Mapping resolve(Value.Mapping service) {
@@ -34,10 +34,10 @@ final class EnvironmentLoader {
             Value.Mapping written = (Value.Mapping) file;
             Value.Scalar path = written.scalar("path").orElseThrow();
             boolean required = written.find("required").isEmpty() || written.flag("required");
-            String absolute = surroundings.absolute(path.text());
+            String absolute = context.absolute(path.text());
             bytes(absolute, path.at(), required).ifPresent(bytes -> {
                 var reading = EnvFileFormats.read(
-                        absolute, bytes, written.text("format"), known(service, variables), surroundings);
+                        absolute, bytes, written.text("format"), known(service, variables), context);
                 reading.variables().forEach(variable -> add(variable, reading.raw(), variables));
                 // The result has the short form, which would give the file the other reading.
                 if (reading.raw()) {
@@ -57,7 +57,7 @@ final class EnvironmentLoader {
     }
 
     private void put(Map<String, Value.Field> variables, String name, Value.Field field) {
-        Variables known = surroundings.variables();
+        Variables known = context.variables();
         Optional<String> outer = field.value().isNull()
                 ? known.named(name)
                 : ((Value.Scalar) field.value()).text().isEmpty() ? known.ofCaller(name) : Optional.empty();
@@ -78,21 +78,21 @@ final class EnvironmentLoader {
                 }
             });
         }
-        known.putAll(surroundings.variables().all());
+        known.putAll(context.variables().all());
         return known;
     }
 
     /** Empty if the file cannot be read, which is a problem unless it is optional and does not exist. */
     private Optional<byte[]> bytes(String path, Position at, boolean required) {
         try {
-            byte[] bytes = surroundings.files().read(path, MAX_BYTES);
+            byte[] bytes = context.files().read(path, MAX_BYTES);
             if (bytes.length <= MAX_BYTES) {
                 return Optional.of(bytes);
             }
-            surroundings.problems().add(at, "env file " + path + " is larger than " + MAX_BYTES + " bytes");
+            context.problems().add(at, "env file " + path + " is larger than " + MAX_BYTES + " bytes");
         } catch (IOException failure) {
             if (required || !(failure instanceof NoSuchFileException)) {
-                surroundings.problems().add(at, LoadContext.reason(path, failure));
+                context.problems().add(at, LoadContext.reason(path, failure));
             }
         }
         return Optional.empty();
@@ -101,7 +101,7 @@ final class EnvironmentLoader {
     private void add(EnvLines.Variable variable, boolean raw, Map<String, Value.Field> variables) {
         Position at = variable.at();
         variable.value()
-                .or(() -> surroundings.variables().named(variable.name()))
+                .or(() -> context.variables().named(variable.name()))
                 .ifPresent(value -> {
                     var field = new Value.Field(at, Value.Scalar.of(at, value));
                     if (raw) {

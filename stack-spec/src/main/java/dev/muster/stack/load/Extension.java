@@ -50,19 +50,19 @@ final class Extension {
         Value written = extended.get();
         Value.Mapping own = service.without("extends");
         if (steps.contains(written.at()) || steps.size() > MAX_STEPS) {
-            file.surroundings().problems().add(written.at(), "service " + name + " extends itself");
+            file.context().problems().add(written.at(), "service " + name + " extends itself");
             return own;
         }
         String path = written instanceof Value.Mapping mapping ? mapping.text("file") : "";
         String target =
                 written instanceof Value.Mapping mapping ? mapping.text("service") : ((Value.Scalar) written).text();
-        Optional<Loaded> other = path.isEmpty() ? Optional.of(file) : load(file.surroundings(), path, written.at());
+        Optional<Loaded> other = path.isEmpty() ? Optional.of(file) : load(file.context(), path, written.at());
         if (other.isEmpty()) {
             return own;
         }
         if (services(other.get()).mapping(target).isEmpty()) {
-            String where = path.isEmpty() ? "" : " in " + file.surroundings().absolute(path);
-            file.surroundings()
+            String where = path.isEmpty() ? "" : " in " + file.context().absolute(path);
+            file.context()
                     .problems()
                     .add(written.at(), "service " + name + " extends \"" + target + "\", which is not there" + where);
             return own;
@@ -71,10 +71,10 @@ final class Extension {
         further.add(written.at());
         Value.Mapping base = service(other.get(), target, further);
         if (!path.isEmpty()) {
-            base = withAbsoluteEnvFiles(base, other.get().surroundings());
+            base = withAbsoluteEnvFiles(base, other.get().context());
         }
         return FileMerge.extend(
-                cleared(file, name, base), own, file.surroundings().warnings());
+                cleared(file, name, base), own, file.context().warnings());
     }
 
     private static Value.Mapping services(Loaded file) {

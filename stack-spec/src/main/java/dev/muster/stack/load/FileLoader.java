@@ -22,28 +22,28 @@ final class FileLoader {
     private static final Map<String, String> KINDS =
             Map.of("networks", "network", "volumes", "volume", "secrets", "secret", "configs", "config");
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
     private final boolean interpolate;
 
-    FileLoader(LoadContext surroundings, boolean interpolate) {
-        this.surroundings = surroundings;
+    FileLoader(LoadContext context, boolean interpolate) {
+        this.context = context;
         this.interpolate = interpolate;
     }
 
     /** A file in the long form, before its services extend others and take their variables from env files. */
-    record Loaded(Value.Mapping document, Replacements replacements, LoadContext surroundings) {}
+    record Loaded(Value.Mapping document, Replacements replacements, LoadContext context) {}
 
-    /** Loads a file; empty if problems were added to the surroundings. */
+    /** Loads a file; empty if problems were added to the context. */
     Optional<Loaded> load(StackLoader.Source source) {
         var noticed = new Problems();
         Optional<Loaded> result = load(source, noticed);
-        surroundings.warn(noticed);
+        context.warn(noticed);
         return result;
     }
 
     private Optional<Loaded> load(StackLoader.Source source, Problems noticed) {
-        Problems problems = surroundings.problems();
-        var replacements = new Replacements(surroundings.dialect());
+        Problems problems = context.problems();
+        var replacements = new Replacements(context.dialect());
         Optional<Value> root = YamlReader.read(source.name(), source.text(), problems, noticed, replacements);
         if (!problems.none()) {
             return Optional.empty();
@@ -55,7 +55,7 @@ final class FileLoader {
             return Optional.empty();
         }
         Value.Mapping document = replacements.locate(written);
-        Optional<FileVersion> version = surroundings.dialect() == Dialect.COMPOSE
+        Optional<FileVersion> version = context.dialect() == Dialect.COMPOSE
                 ? Optional.of(FileVersion.compose(document))
                 : FileVersion.of(document, problems);
         version.ifPresent(some -> some.refuseForbidden(document, problems));
@@ -65,7 +65,7 @@ final class FileLoader {
         }
         return problems.none()
                 ? Optional.of(
-                        new Loaded(longForm((Value.Mapping) filled, version.orElseThrow()), replacements, surroundings))
+                        new Loaded(longForm((Value.Mapping) filled, version.orElseThrow()), replacements, context))
                 : Optional.empty();
     }
 
@@ -74,18 +74,18 @@ final class FileLoader {
             return document;
         }
         var interpolation = new Interpolation(
-                surroundings.variables().all(), surroundings.dialect(), surroundings.problems(), noticed);
+                context.variables().all(), context.dialect(), context.problems(), noticed);
         Value result = interpolation.apply(document);
-        surroundings.variables().used(interpolation.names());
+        context.variables().used(interpolation.names());
         if (interpolation.missesAny()) {
-            surroundings.variables().unread().forEach(surroundings.problems()::add);
+            context.variables().unread().forEach(context.problems()::add);
         }
         return result;
     }
 
     private Value.Mapping longForm(Value.Mapping document, FileVersion version) {
-        var services = new ServiceLoader(surroundings);
-        var sections = new SectionLoader(surroundings);
+        var services = new ServiceLoader(context);
+        var sections = new SectionLoader(context);
         Value.Mapping result = document.with("version", Value.Scalar.of(document.keyAt("version"), version.text()));
         result = result.change(
                 "services",

@@ -44,8 +44,8 @@ public final class FileMerge {
         this.literal = literal;
     }
 
-    public static Value.Mapping merge(Value.Mapping earlier, Value.Mapping later, LoadContext surroundings) {
-        return new FileMerge(surroundings.warnings(), surroundings.dialect() == Dialect.COMPOSE).merge(earlier, later);
+    public static Value.Mapping merge(Value.Mapping earlier, Value.Mapping later, LoadContext context) {
+        return new FileMerge(context.warnings(), context.dialect() == Dialect.COMPOSE).merge(earlier, later);
     }
 
     /** Merges a service over the one that it extends. */

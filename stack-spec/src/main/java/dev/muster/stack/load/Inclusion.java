@@ -34,18 +34,18 @@ final class Inclusion {
     }
 
     /** The document with the objects of the included stacks added. */
-    Value.Mapping resolve(Value.Mapping document, LoadContext surroundings) {
+    Value.Mapping resolve(Value.Mapping document, LoadContext context) {
         Value.Mapping result = document.without("include");
         for (Value item : document.items("include")) {
-            Optional<Value.Mapping> included = include(item, surroundings);
+            Optional<Value.Mapping> included = include(item, context);
             if (included.isPresent()) {
-                result = add(included.get(), result, item.at(), surroundings);
+                result = add(included.get(), result, item.at(), context);
             }
         }
         return result;
     }
 
-    private Optional<Value.Mapping> include(Value item, LoadContext surroundings) {
+    private Optional<Value.Mapping> include(Value item, LoadContext context) {
         Value.Mapping entry = item instanceof Value.Mapping mapping
                 ? mapping
                 : Value.Mapping.empty(item.at()).with("path", item);
@@ -54,43 +54,43 @@ final class Inclusion {
         List<String> further = new ArrayList<>(open);
         List<StackLoader.Source> sources = new ArrayList<>();
         for (String path : paths) {
-            String absolute = surroundings.absolute(path);
+            String absolute = context.absolute(path);
             if (open.contains(absolute) || ++files[0] > MAX_FILES) {
                 String message = open.contains(absolute)
                         ? absolute + " includes itself"
                         : "more than " + MAX_FILES + " files are included";
-                surroundings.problems().add(item.at(), message);
+                context.problems().add(item.at(), message);
                 return Optional.empty();
             }
             further.add(absolute);
-            surroundings.source(path, item.at()).ifPresent(sources::add);
+            context.source(path, item.at()).ifPresent(sources::add);
         }
         if (sources.size() < paths.size() || paths.isEmpty()) {
             return Optional.empty();
         }
         String directory = entry.text("project_directory").isEmpty()
-                ? StackLoader.parent(surroundings.absolute(paths.getFirst()))
-                : surroundings.absolute(entry.text("project_directory"));
-        LoadContext there = surroundings.in(directory, variables(entry, directory, surroundings));
+                ? StackLoader.parent(context.absolute(paths.getFirst()))
+                : context.absolute(entry.text("project_directory"));
+        LoadContext there = context.in(directory, variables(entry, directory, context));
         return new StackLoader(there, interpolate, new Inclusion(interpolate, further, files)).merge(sources);
     }
 
-    private static Variables variables(Value.Mapping entry, String directory, LoadContext surroundings) {
+    private static Variables variables(Value.Mapping entry, String directory, LoadContext context) {
         Optional<Value> named = entry.find("env_file");
         return named.isPresent()
-                ? surroundings
+                ? context
                         .variables()
                         .with(
                                 Forms.list(named.get())
                                         .texts()
-                                        .map(surroundings::absolute)
+                                        .map(context::absolute)
                                         .toList(),
-                                surroundings)
-                : surroundings.variables().beside(directory, surroundings);
+                                context)
+                : context.variables().beside(directory, context);
     }
 
     private static Value.Mapping add(
-            Value.Mapping included, Value.Mapping document, Position at, LoadContext surroundings) {
+            Value.Mapping included, Value.Mapping document, Position at, LoadContext context) {
         Value.Mapping result = document;
         for (String section : SECTIONS) {
             Map<String, Value.Field> entries = new LinkedHashMap<>(
@@ -100,7 +100,7 @@ final class Inclusion {
                         Value.Field own = entries.putIfAbsent(name, withoutEnvFiles(other));
                         if (own != null
                                 && !own.value().bare().equals(other.value().bare())) {
-                            surroundings
+                            context
                                     .problems()
                                     .add(
                                             own.key(),

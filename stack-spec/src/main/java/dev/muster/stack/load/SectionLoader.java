@@ -13,10 +13,10 @@ final class SectionLoader {
     /** Where the content of a secret or config may come from. */
     private static final List<String> SOURCES = List.of("driver", "file", "environment", "content");
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
 
-    SectionLoader(LoadContext surroundings) {
-        this.surroundings = surroundings;
+    SectionLoader(LoadContext context) {
+        this.context = context;
     }
 
     /** The kind is the section's name in the singular. */
@@ -44,11 +44,11 @@ final class SectionLoader {
         if (!oldName.isEmpty() && !entry.text("name").isEmpty()) {
             String both = kind + " " + name + ": " + kind + ".external.name and " + kind + ".name conflict; only use "
                     + kind + ".name";
-            surroundings.problems().add(entry.keyAt("external"), both);
+            context.problems().add(entry.keyAt("external"), both);
             return result;
         }
         if (!oldName.isEmpty()) {
-            surroundings
+            context
                     .warnings()
                     .add(kind + " " + name + ": " + kind + ".external.name is deprecated in favor of " + kind
                             + ".name");
@@ -59,7 +59,7 @@ final class SectionLoader {
     private void refuseMore(String name, Value.Mapping volume) {
         for (String key : NOT_OF_EXTERNAL_VOLUMES) {
             if (volume.find(key).isPresent()) {
-                surroundings
+                context
                         .problems()
                         .add(
                                 volume.keyAt(key),
@@ -75,10 +75,10 @@ final class SectionLoader {
         if (said.size() > 1) {
             String both = kind + " " + name + ": " + kind + "." + said.getFirst() + " and " + kind + "." + said.get(1)
                     + " conflict; only use " + kind + "." + said.getFirst();
-            surroundings.problems().add(entry.keyAt(said.getFirst()), both);
+            context.problems().add(entry.keyAt(said.getFirst()), both);
         } else if (said.isEmpty() && !entry.flag("external")) {
             String hint = kind.equals("secret") ? "expected file, driver or external" : "expected file or external";
-            surroundings
+            context
                     .problems()
                     .add(entry.at(), kind + " " + name + ": nothing says where its content comes from", hint);
         }
@@ -86,6 +86,6 @@ final class SectionLoader {
             return entry;
         }
         return entry.change(
-                "file", path -> Value.Scalar.of(path.at(), surroundings.absolute(((Value.Scalar) path).text())));
+                "file", path -> Value.Scalar.of(path.at(), context.absolute(((Value.Scalar) path).text())));
     }
 }

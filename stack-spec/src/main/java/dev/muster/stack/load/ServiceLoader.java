@@ -29,12 +29,12 @@ final class ServiceLoader {
     private static final List<String> HEALTH_DURATIONS =
             List.of("interval", "timeout", "start_period", "start_interval");
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
     private final VolumeLoader volumes;
 
-    ServiceLoader(LoadContext surroundings) {
-        this.surroundings = surroundings;
-        this.volumes = new VolumeLoader(surroundings);
+    ServiceLoader(LoadContext context) {
+        this.context = context;
+        this.volumes = new VolumeLoader(context);
     }
 
     Value.Mapping load(String name, Value.Mapping written) {
@@ -64,7 +64,7 @@ final class ServiceLoader {
                 .change("secrets", value -> Forms.each(value, item -> Stream.of(fileReference(item))))
                 .change("devices", value -> Forms.each(value, item -> Stream.of(device(item))))
                 .change("deploy", value -> deployment((Value.Mapping) value, path + ".deploy"));
-        if (surroundings.dialect() == Dialect.SWARM) {
+        if (context.dialect() == Dialect.SWARM) {
             return service;
         }
         for (String key : List.of("volumes", "secrets", "configs")) {
@@ -108,7 +108,7 @@ final class ServiceLoader {
         try {
             return parse.apply(scalar.text());
         } catch (SyntaxFailure failure) {
-            surroundings.problems().add(scalar.at(), path + ": " + failure.getMessage());
+            context.problems().add(scalar.at(), path + ": " + failure.getMessage());
             return scalar;
         }
     }
@@ -144,7 +144,7 @@ final class ServiceLoader {
 
     /** A mapping from names to conditions or null. For stock stack files, which have no conditions, a list of names. */
     private Value dependencies(Value value) {
-        if (surroundings.dialect() == Dialect.COMPOSE) {
+        if (context.dialect() == Dialect.COMPOSE) {
             return value instanceof Value.Sequence names ? byName(names) : value;
         }
         if (!(value instanceof Value.Mapping mapping)) {
@@ -155,7 +155,7 @@ final class ServiceLoader {
             names.add(Value.Scalar.of(field.key(), name));
             String condition = field.value() instanceof Value.Mapping some ? some.text("condition") : "";
             if (!condition.isEmpty() && !condition.equals("service_started")) {
-                surroundings.warnings().add(field.key() + ": the condition " + condition + " has no effect");
+                context.warnings().add(field.key() + ": the condition " + condition + " has no effect");
             }
         });
         return new Value.Sequence(value.at(), names);
@@ -199,7 +199,7 @@ final class ServiceLoader {
                 ExtraHost host = ExtraHost.parse(text);
                 return Stream.of(Value.Scalar.of(item.at(), host.name() + ":" + host.address()));
             } catch (SyntaxFailure _) {
-                surroundings
+                context
                         .warnings()
                         .add(item.at() + ": ignoring extra host \"" + text + "\": expected NAME:ADDRESS");
                 return Stream.empty();
@@ -236,7 +236,7 @@ final class ServiceLoader {
         for (Value item : ((Value.Sequence) value).items()) {
             ports(item).forEach(ports::add);
             if (ports.size() > MAX_PORTS) {
-                surroundings.problems().add(item.at(), "the service has more than " + MAX_PORTS + " ports");
+                context.problems().add(item.at(), "the service has more than " + MAX_PORTS + " ports");
                 break;
             }
         }

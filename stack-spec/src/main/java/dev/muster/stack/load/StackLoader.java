@@ -14,16 +14,16 @@ import java.util.Set;
  */
 public final class StackLoader {
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
     private final boolean interpolate;
     private final Inclusion inclusion;
 
-    public StackLoader(LoadContext surroundings, boolean interpolate) {
-        this(surroundings, interpolate, new Inclusion(interpolate));
+    public StackLoader(LoadContext context, boolean interpolate) {
+        this(context, interpolate, new Inclusion(interpolate));
     }
 
-    StackLoader(LoadContext surroundings, boolean interpolate, Inclusion inclusion) {
-        this.surroundings = surroundings;
+    StackLoader(LoadContext context, boolean interpolate, Inclusion inclusion) {
+        this.context = context;
         this.interpolate = interpolate;
         this.inclusion = inclusion;
     }
@@ -37,18 +37,18 @@ public final class StackLoader {
         return parent == null ? "/" : parent.toString();
     }
 
-    /** The merged document; empty if problems were added to the surroundings. */
+    /** The merged document; empty if problems were added to the context. */
     public Optional<Value.Mapping> load(List<Source> sources, Set<String> profiles) {
         Optional<Value.Mapping> merged = merge(sources);
-        return surroundings.dialect() == Dialect.COMPOSE
-                ? merged.map(stack -> ComposeKeys.normal(Profiles.select(stack, wanted(profiles)), surroundings))
-                        .filter(_ -> surroundings.problems().none())
+        return context.dialect() == Dialect.COMPOSE
+                ? merged.map(stack -> ComposeKeys.normal(Profiles.select(stack, wanted(profiles)), context))
+                        .filter(_ -> context.problems().none())
                 : merged;
     }
 
     private Set<String> wanted(Set<String> profiles) {
         return profiles.isEmpty()
-                ? surroundings
+                ? context
                         .variables()
                         .named("COMPOSE_PROFILES")
                         .map(Profiles::split)
@@ -58,12 +58,12 @@ public final class StackLoader {
 
     /** Loads the files and merges them in order. */
     Optional<Value.Mapping> merge(List<Source> sources) {
-        var files = new FileLoader(surroundings, interpolate);
+        var files = new FileLoader(context, interpolate);
         Value.Mapping merged = null;
         for (Source source : sources) {
             Optional<Loaded> loaded = files.load(source);
             Optional<Value.Mapping> file = loaded.map(this::complete);
-            if (file.isEmpty() || !surroundings.problems().none()) {
+            if (file.isEmpty() || !context.problems().none()) {
                 return Optional.empty();
             }
             if (merged != null && isOtherVersion(merged, file.get())) {
@@ -71,27 +71,27 @@ public final class StackLoader {
             }
             merged = merged == null
                     ? file.get()
-                    : FileMerge.merge(loaded.get().replacements().clear(merged), file.get(), surroundings);
+                    : FileMerge.merge(loaded.get().replacements().clear(merged), file.get(), context);
         }
         return Optional.ofNullable(merged);
     }
 
     private Value.Mapping complete(Loaded file) {
-        var environments = new EnvironmentLoader(surroundings);
+        var environments = new EnvironmentLoader(context);
         Value.Mapping document =
-                surroundings.dialect() == Dialect.COMPOSE ? new Extension(interpolate).resolve(file) : file.document();
+                context.dialect() == Dialect.COMPOSE ? new Extension(interpolate).resolve(file) : file.document();
         document = document.change(
                 "services",
                 services -> FileLoader.entries(
                         (Value.Mapping) services, (_, field) -> environments.resolve((Value.Mapping) field.value())));
-        return inclusion.resolve(document, surroundings);
+        return inclusion.resolve(document, context);
     }
 
     private boolean isOtherVersion(Value.Mapping earlier, Value.Mapping later) {
-        boolean other = surroundings.dialect() == Dialect.SWARM
+        boolean other = context.dialect() == Dialect.SWARM
                 && !earlier.text("version").equals(later.text("version"));
         if (other) {
-            surroundings
+            context
                     .problems()
                     .add(
                             later.keyAt("version"),

@@ -40,10 +40,10 @@ public final class Variables {
     }
 
     /** Adds the variables of these files. Later files override earlier ones. */
-    public Variables with(List<String> paths, LoadContext surroundings) {
+    public Variables with(List<String> paths, LoadContext context) {
         var warnings = new Problems();
-        Variables result = with(paths, surroundings.files(), surroundings.problems(), warnings);
-        surroundings.warn(warnings);
+        Variables result = with(paths, context.files(), context.problems(), warnings);
+        context.warn(warnings);
         return result;
     }
 
@@ -72,17 +72,17 @@ public final class Variables {
      * Adds the variables of the file .env in a directory, if it exists. Mistakes in it are only warnings, unless the
      * whole file is unreadable and a variable is missing.
      */
-    public Variables beside(String directory, LoadContext surroundings) {
+    public Variables beside(String directory, LoadContext context) {
         var mistakes = new Problems();
         var encoding = new Problems();
         String path = Path.of(directory, ".env").toString();
         try {
-            SourceText.decode(path, surroundings.files().read(path, MAX_BYTES), encoding);
+            SourceText.decode(path, context.files().read(path, MAX_BYTES), encoding);
         } catch (IOException _) {
             return this;
         }
-        Variables result = with(List.of(path), surroundings.files(), mistakes, mistakes);
-        surroundings.warn(mistakes);
+        Variables result = with(List.of(path), context.files(), mistakes, mistakes);
+        context.warn(mistakes);
         return new Variables(result.callers, result.all, encoding.all());
     }
 

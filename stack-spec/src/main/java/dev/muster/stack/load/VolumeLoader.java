@@ -21,10 +21,10 @@ final class VolumeLoader {
 
     private static final String DRIVE = "(?s)[a-zA-Z]:\\\\.*";
 
-    private final LoadContext surroundings;
+    private final LoadContext context;
 
-    VolumeLoader(LoadContext surroundings) {
-        this.surroundings = surroundings;
+    VolumeLoader(LoadContext context) {
+        this.context = context;
     }
 
     Stream<Value> load(Value value) {
@@ -34,12 +34,12 @@ final class VolumeLoader {
     /** The absolute path on the node. A path with a drive letter of Windows is refused. */
     private String source(String path, Position at) {
         if (path.matches(DRIVE)) {
-            surroundings
+            context
                     .problems()
                     .add(at, "\"" + path + "\" is a Windows path", "nodes run Linux: write a path such as /srv/data");
             return path;
         }
-        return surroundings.absolute(path);
+        return context.absolute(path);
     }
 
     private Value longForm(Value.Mapping written) {
@@ -49,7 +49,7 @@ final class VolumeLoader {
         }
         if (mount.text("source").isEmpty()) {
             String message = "invalid mount config for type \"bind\": field Source must not be empty";
-            surroundings.problems().add(mount.at(), message);
+            context.problems().add(mount.at(), message);
             return mount;
         }
         return mount.change(
@@ -61,7 +61,7 @@ final class VolumeLoader {
         try {
             return size.isText() ? Value.Scalar.of(size.at(), ByteSize.parse(size.text())) : size;
         } catch (SyntaxFailure failure) {
-            surroundings
+            context
                     .problems()
                     .add(size.at(), "tmpfs size: " + failure.getMessage(), "expected a size such as 64m");
             return Value.Scalar.of(size.at(), 0L);
@@ -71,7 +71,7 @@ final class VolumeLoader {
     private Stream<Value> shortForm(Value.Scalar scalar) {
         List<String> parts = split(scalar.text());
         if (scalar.text().isBlank() || parts.stream().anyMatch(String::isEmpty) || parts.size() > 3) {
-            surroundings
+            context
                     .problems()
                     .add(
                             scalar.at(),
@@ -125,7 +125,7 @@ final class VolumeLoader {
             return mount.with("bind", text(Value.Mapping.empty(mount.at()), "propagation", option));
         }
         if (!NO_EFFECT.contains(option)) {
-            surroundings
+            context
                     .warnings()
                     .add(mount.at() + ": ignoring unknown volume option \"" + option + "\""
                             + (bind ? "" : " of volume \"" + mount.text("source") + "\""));

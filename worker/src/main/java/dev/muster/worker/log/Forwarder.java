@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 final class Forwarder implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Forwarder.class.getName());
-    private static final long DOUBT_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long CONFIRM_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     /** Each report becomes a change of the cluster's state. */
@@ -88,7 +88,7 @@ final class Forwarder implements AutoCloseable {
     private void attempt() throws InterruptedException {
         try (var connection = dialer.open(target, log.recipe().origin())) {
             if (!failure.isEmpty()) {
-                backlog.keepAtMost(target.mostWaitingBytes());
+                backlog.keepAtMost(target.maxWaitingBytes());
             }
             deliver(connection);
         } catch (IOException | RuntimeException e) {
@@ -109,7 +109,7 @@ final class Forwarder implements AutoCloseable {
         long life = target.timing().connection().isZero()
                 ? Long.MAX_VALUE
                 : target.timing().connection().toNanos();
-        var doubts = new ArrayDeque<Doubt>();
+        var unconfirmed = new ArrayDeque<Unconfirmed>();
         while (true) {
             var extent = log.extent();
             boolean old = nanos.getAsLong() - opened > life;
@@ -118,10 +118,10 @@ final class Forwarder implements AutoCloseable {
                 if (connection.send(lines.stream().map(parts::next).toList())) {
                     delivered(backlog.taken());
                 } else {
-                    doubts.add(new Doubt(backlog.taken(), nanos.getAsLong()));
+                    unconfirmed.add(new Unconfirmed(backlog.taken(), nanos.getAsLong()));
                 }
-            } else if (!doubts.isEmpty()) {
-                log.awaitOther(extent, DOUBT_NANOS);
+            } else if (!unconfirmed.isEmpty()) {
+                log.awaitOther(extent, CONFIRM_DELAY_NANOS);
             } else {
                 delivered(backlog.taken());
                 if (old || extent.complete()) {
@@ -132,25 +132,25 @@ final class Forwarder implements AutoCloseable {
                     return;
                 }
             }
-            settle(doubts, connection);
+            settle(unconfirmed, connection);
         }
     }
 
     /** Records when the lines before a position were handed to the kernel. */
-    private record Doubt(long position, long sinceNanos) {}
+    private record Unconfirmed(long position, long sinceNanos) {}
 
-    private void settle(Deque<Doubt> doubts, LogConnection connection) throws IOException {
+    private void settle(Deque<Unconfirmed> unconfirmed, LogConnection connection) throws IOException {
         long now = nanos.getAsLong();
-        if (doubts.isEmpty() || now - doubts.getFirst().sinceNanos() < DOUBT_NANOS) {
+        if (unconfirmed.isEmpty() || now - unconfirmed.getFirst().sinceNanos() < CONFIRM_DELAY_NANOS) {
             return;
         }
         if (connection.flows()) {
             long position = 0;
-            while (!doubts.isEmpty() && now - doubts.getFirst().sinceNanos() >= DOUBT_NANOS) {
-                position = doubts.removeFirst().position();
+            while (!unconfirmed.isEmpty() && now - unconfirmed.getFirst().sinceNanos() >= CONFIRM_DELAY_NANOS) {
+                position = unconfirmed.removeFirst().position();
             }
             delivered(position);
-        } else if (now - doubts.getFirst().sinceNanos()
+        } else if (now - unconfirmed.getFirst().sinceNanos()
                 > target.timing().write().toNanos()) {
             throw new IOException("the server does not answer");
         }

@@ -31,11 +31,11 @@ final class JsonLog implements AutoCloseable {
     private FileChannel file;
     private long generation;
     private long length;
-    private Notice notice = _ -> {};
+    private DeleteListener deleteListener = _ -> {};
 
     /** Is notified before rotation deletes a file. */
     @FunctionalInterface
-    interface Notice {
+    interface DeleteListener {
         void deleting(long generation) throws IOException;
     }
 
@@ -144,7 +144,7 @@ final class JsonLog implements AutoCloseable {
     void deleteBefore(long firstKept) throws IOException {
         for (long each : generations(directory)) {
             if (each < firstKept) {
-                notice.deleting(each);
+                deleteListener.deleting(each);
                 delete(each);
             }
         }
@@ -155,8 +155,8 @@ final class JsonLog implements AutoCloseable {
         Files.deleteIfExists(packed(directory, number));
     }
 
-    void beforeDeleting(Notice next) {
-        notice = next;
+    void beforeDeleting(DeleteListener next) {
+        deleteListener = next;
     }
 
     @Override

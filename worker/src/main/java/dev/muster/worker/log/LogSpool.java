@@ -47,8 +47,8 @@ public final class LogSpool implements ContainerLogs {
     /** Marks the log of a removed container, which stays until its server has all lines. */
     private static final String REMOVED = "removed";
 
-    private static final Duration MAX_STAY = Duration.ofHours(1);
-    private static final int MAX_STAYING = 500;
+    private static final Duration MAX_RETENTION = Duration.ofHours(1);
+    private static final int MAX_RETAINED = 500;
 
     /** The number of bytes read from one stream per turn. */
     static final int TURN_BYTES = 1 << 20;
@@ -272,7 +272,7 @@ public final class LogSpool implements ContainerLogs {
     @Override
     public void remove(String containerId) {
         SpooledLog log = logs.get(containerId);
-        if (log == null || deliveries.of(log).isEmpty() || removed.size() >= MAX_STAYING) {
+        if (log == null || deliveries.of(log).isEmpty() || removed.size() >= MAX_RETAINED) {
             erase(containerId);
             return;
         }
@@ -295,7 +295,7 @@ public final class LogSpool implements ContainerLogs {
                             .map(forwarder -> forwarder.backlog().isEmpty())
                             .orElse(true);
             try {
-                if (delivered || clock.instant().isAfter(since.plus(MAX_STAY))) {
+                if (delivered || clock.instant().isAfter(since.plus(MAX_RETENTION))) {
                     erase(containerId);
                 }
             } catch (LogFailure e) {

@@ -134,12 +134,12 @@ final class SpoolStream {
     }
 
     /** The next bytes of the segment. Most calls find none, so the buffer is only as large as needed. */
-    private byte[] read(int mostBytes) throws IOException {
+    private byte[] read(int maxBytes) throws IOException {
         if (readSegment == 0) {
             return new byte[0];
         }
         try (FileChannel channel = FileChannel.open(path(readSegment), StandardOpenOption.READ)) {
-            var buffer = ByteBuffer.allocate(Math.clamp(channel.size() - readOffset, 0, mostBytes));
+            var buffer = ByteBuffer.allocate(Math.clamp(channel.size() - readOffset, 0, maxBytes));
             readOffset += Math.max(0, channel.read(buffer, readOffset));
             return buffer.hasRemaining() ? Arrays.copyOf(buffer.array(), buffer.position()) : buffer.array();
         } catch (NoSuchFileException e) {

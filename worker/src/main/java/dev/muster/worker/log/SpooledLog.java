@@ -132,8 +132,8 @@ final class SpooledLog implements AutoCloseable {
     }
 
     /** Call it before the first pump. */
-    void beforeDeleting(JsonLog.Notice notice) {
-        log.beforeDeleting(notice);
+    void beforeDeleting(JsonLog.DeleteListener deleteListener) {
+        log.beforeDeleting(deleteListener);
     }
 
     void deleteBefore(long generation) throws IOException {

@@ -75,7 +75,7 @@ final class FieldNames {
             "IpamConfig", "subnet");
 
     /** Fields where an absent value means the first value, so that both sides of a difference can be shown. */
-    private static final Set<String> ALWAYS_SAID = Set.of(
+    private static final Set<String> ALWAYS_SHOWN = Set.of(
             "UpdateConfig.parallelism",
             "UpdateConfig.failure_action",
             "UpdateConfig.order",
@@ -115,7 +115,7 @@ final class FieldNames {
     }
 
     static boolean isAlwaysSaid(FieldDescriptor field) {
-        return ALWAYS_SAID.contains(qualified(field));
+        return ALWAYS_SHOWN.contains(qualified(field));
     }
 
     static boolean isSecret(FieldDescriptor field) {

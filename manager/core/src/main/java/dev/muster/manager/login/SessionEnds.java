@@ -21,8 +21,8 @@ public final class SessionEnds {
     /** The start of the names of people whom an identity provider has signed in. */
     public static final String OF_PROVIDER = "oidc:";
 
-    static final int MAX_OF_ONE = 16;
-    static final int MAX_PEOPLE = 1000;
+    static final int MAX_PER_USER = 16;
+    static final int MAX_USERS = 1000;
 
     private SessionEnds() {}
 
@@ -70,7 +70,7 @@ public final class SessionEnds {
             }
         }
         next.addEnded(bounded(mine, oldest));
-        while (next.getEndedCount() > MAX_PEOPLE) {
+        while (next.getEndedCount() > MAX_USERS) {
             next.setBeganBeforeMs(Math.max(next.getBeganBeforeMs(), latest(next.getEnded(0)) + 1))
                     .removeEnded(0);
         }
@@ -87,7 +87,7 @@ public final class SessionEnds {
     private static EndedSessions bounded(EndedSessions sessions, long oldest) {
         var began = new TreeSet<>(sessions.getBeganMsList());
         long before = sessions.getBeganBeforeMs();
-        while (began.size() > MAX_OF_ONE) {
+        while (began.size() > MAX_PER_USER) {
             before = Math.max(before, began.removeFirst() + 1);
         }
         long known = Math.max(before, oldest);

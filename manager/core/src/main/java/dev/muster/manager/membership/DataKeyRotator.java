@@ -31,23 +31,23 @@ public final class DataKeyRotator {
      * The interval of checks for keys that can be deleted. That becomes possible after snapshots, which are hours apart
      * on most clusters.
      */
-    private static final Duration LOOK = Duration.ofMinutes(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
     /** The delay before the first check: a new leader first has to handle the changes that waited for it. */
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
+    private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(5);
 
     private final LeaderTerm term;
     private final RaftGroup group;
     private final DataKeys own;
-    private final Courier courier;
+    private final Sender sender;
     private final InstantSource clock;
     private final Writer writer;
     private @Nullable Pending pending;
-    private Instant nextLook;
+    private Instant nextCheck;
     private String lastProblem = "";
 
     /** How another manager gets keys. A boundary. */
-    public interface Courier {
+    public interface Sender {
         /**
          * The keys are on the other manager's disk when this returns; it throws a runtime exception if they may not be.
          *
@@ -57,17 +57,17 @@ public final class DataKeyRotator {
         KeepDataKeysResponse bring(String nodeId, String address, KeepDataKeysRequest request);
     }
 
-    /** A key that is being distributed to these members, for this rotation request ({@code wish}). */
-    private record Pending(DataKey key, Set<String> members, long wish) {}
+    /** A key that is being distributed to these members, for this rotation request ({@code rotationRequest}). */
+    private record Pending(DataKey key, Set<String> members, long rotationRequest) {}
 
-    public DataKeyRotator(LeaderTerm term, RaftGroup group, DataKeys own, Courier courier, InstantSource clock) {
+    public DataKeyRotator(LeaderTerm term, RaftGroup group, DataKeys own, Sender sender, InstantSource clock) {
         this.term = term;
         this.group = group;
         this.own = own;
-        this.courier = courier;
+        this.sender = sender;
         this.clock = clock;
         this.writer = new Writer(term.proposer(), term.states(), clock);
-        this.nextLook = clock.instant().plus(FIRST_LOOK);
+        this.nextCheck = clock.instant().plus(FIRST_CHECK_DELAY);
     }
 
     /**
@@ -84,8 +84,8 @@ public final class DataKeyRotator {
                 if (DataKeyPlan.settled(state, members)) {
                     rotate(state, state.cluster().get(), members);
                 }
-            } else if (!clock.instant().isBefore(nextLook)) {
-                nextLook = clock.instant().plus(LOOK);
+            } else if (!clock.instant().isBefore(nextCheck)) {
+                nextCheck = clock.instant().plus(CHECK_INTERVAL);
                 forget(state, members);
             }
             lastProblem = "";
@@ -108,10 +108,10 @@ public final class DataKeyRotator {
 
     private void rotate(ClusterState state, Cluster cluster, List<RaftGroup.Member> members) {
         var ids = DataKeyPlan.ids(members);
-        var wish = cluster.getDataKeyRotation().getWanted();
+        var rotationRequest = cluster.getDataKeyRotation().getWanted();
         var next = pending;
-        if (next == null || !next.members().equals(ids) || next.wish() != wish) {
-            next = new Pending(own.make(), ids, wish);
+        if (next == null || !next.members().equals(ids) || next.rotationRequest() != rotationRequest) {
+            next = new Pending(own.make(), ids, rotationRequest);
             pending = next;
         }
         for (var member : others(members)) {
@@ -131,11 +131,11 @@ public final class DataKeyRotator {
     private boolean activate(Pending next) {
         return writer.commit("DataKeys", (state, changes) -> {
             var cluster = state.cluster().orElseThrow();
-            if (cluster.getDataKeyRotation().getWanted() != next.wish()
+            if (cluster.getDataKeyRotation().getWanted() != next.rotationRequest()
                     || !DataKeyPlan.ids(group.members()).equals(next.members())) {
                 return false;
             }
-            changes.update(DataKeyPlan.activated(state, cluster, next.key().getId(), next.wish(), next.members()));
+            changes.update(DataKeyPlan.activated(state, cluster, next.key().getId(), next.rotationRequest(), next.members()));
             return true;
         });
     }
@@ -182,7 +182,7 @@ public final class DataKeyRotator {
     }
 
     private KeepDataKeysResponse bring(String nodeId, String address, Collection<DataKey> keys) {
-        return courier.bring(
+        return sender.bring(
                 nodeId,
                 address,
                 KeepDataKeysRequest.newBuilder().addAllKeys(keys).build());

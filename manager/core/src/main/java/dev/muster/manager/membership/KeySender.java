@@ -11,7 +11,7 @@ import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.TimeUnit;
 
 /** Brings data keys to other managers. Any thread; blocks for seconds at most. */
-public final class KeySender implements DataKeyRotator.Courier {
+public final class KeySender implements DataKeyRotator.Sender {
     private static final long CALL_SECONDS = 5;
 
     private final TlsContexts tls;

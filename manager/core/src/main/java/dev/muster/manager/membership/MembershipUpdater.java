@@ -25,7 +25,7 @@ public final class MembershipUpdater {
     private static final System.Logger LOG = System.getLogger(MembershipUpdater.class.getName());
 
     /** The polling interval for reachability, because Raft sends no notifications. */
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     /** The delay after a step that failed or cannot be taken now. */
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -66,7 +66,7 @@ public final class MembershipUpdater {
 
     /** Begins; ends with the term. */
     public void begin() {
-        term.fork("manager-status", () -> whileLeading(LOOK, this::passStatuses));
+        term.fork("manager-status", () -> whileLeading(CHECK_INTERVAL, this::passStatuses));
         term.fork("membership", () -> whileLeading(RETRY, this::passMembers));
     }
 

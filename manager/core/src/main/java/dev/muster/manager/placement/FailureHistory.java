@@ -25,7 +25,7 @@ public final class FailureHistory {
     /** Swarm's threshold: this many failures of a service's revision, within this time, make a node the last choice. */
     private static final int MANY = 5;
 
-    private static final Duration LATELY = Duration.ofMinutes(5);
+    private static final Duration WINDOW = Duration.ofMinutes(5);
 
     /** Nodes that a task remembers: one that restarts without a pause may fail on very many. */
     private static final int MAX_NODES = 8;
@@ -79,7 +79,7 @@ public final class FailureHistory {
     }
 
     private static List<Timestamp> recent(NodeFailures failures, Instant now) {
-        var since = now.minus(LATELY);
+        var since = now.minus(WINDOW);
         return failures.getAtList().stream()
                 .filter(at -> Timestamps.instant(at).isAfter(since))
                 .toList();

@@ -34,14 +34,14 @@ final class PlacementPass {
     private final NodeAddresses addresses;
     private final Candidates candidates;
     private final VolumeSharers sharers;
-    private int room;
+    private int remaining;
 
-    /** @param room tasks that it may place or explain */
-    PlacementPass(ClusterState state, Instant now, String origin, int room) {
+    /** @param remaining tasks that it may place or explain */
+    PlacementPass(ClusterState state, Instant now, String origin, int remaining) {
         this.state = state;
         this.now = now;
         this.origin = origin;
-        this.room = room;
+        this.remaining = remaining;
         this.candidates = new Candidates(state);
         this.addresses = new NodeAddresses(state);
         this.sharers = new VolumeSharers(state);
@@ -50,7 +50,7 @@ final class PlacementPass {
 
     /** Whether this pass has reached its limit; the remaining tasks are left for the next pass. */
     boolean full() {
-        return room <= 0;
+        return remaining <= 0;
     }
 
     List<ChangeSet> changeSets() {
@@ -133,7 +133,7 @@ final class PlacementPass {
     }
 
     private void spread(TaskGroup group, List<VolumeHomes> tasks, List<NodeFilter> filters) {
-        var tree = tree(group, Math.min(room, tasks.size()), filters);
+        var tree = tree(group, Math.min(remaining, tasks.size()), filters);
         var shrinking = filters.stream().filter(filter -> !filter.lasting()).toList();
         Predicate<Candidate> fits = candidate -> passes(shrinking, candidate, Optional.empty());
         var left = new ArrayList<Task>();
@@ -279,7 +279,7 @@ final class PlacementPass {
     }
 
     private void assign(TaskGroup group, Task task, Candidate candidate, Optional<Task> former, String message) {
-        room--;
+        remaining--;
         candidates.chosen(group.serviceId(), candidate);
         addresses.placed(candidate.node(), group.networks());
         var assigned = task.toBuilder()
@@ -299,6 +299,6 @@ final class PlacementPass {
     }
 
     private void explain(List<Task> tasks, String reason) {
-        room -= reasons.explain(tasks, reason, room);
+        remaining -= reasons.explain(tasks, reason, remaining);
     }
 }

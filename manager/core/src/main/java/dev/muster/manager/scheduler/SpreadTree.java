@@ -22,8 +22,8 @@ final class SpreadTree {
     private final String serviceId;
     private final List<String> descriptors;
     private final Set<String> failing;
-    private final Map<String, Seat> seats = new HashMap<>();
-    private final List<Seat> lastChoices = new ArrayList<>();
+    private final Map<String, Leaf> leaves = new HashMap<>();
+    private final List<Leaf> lastChoices = new ArrayList<>();
     private final Branch root = new Branch("");
 
     /**
@@ -40,13 +40,13 @@ final class SpreadTree {
         this.serviceId = serviceId;
         this.descriptors = descriptors;
         this.failing = failing;
-        carrying.forEach(this::seat);
+        carrying.forEach(this::leaf);
         for (var candidate : passing) {
-            var seat = seat(candidate);
-            if (seat.fails) {
-                lastChoices.add(seat);
+            var leaf = leaf(candidate);
+            if (leaf.fails) {
+                lastChoices.add(leaf);
             } else {
-                seat.offer();
+                leaf.offer();
             }
         }
     }
@@ -59,16 +59,16 @@ final class SpreadTree {
     Optional<Candidate> best(Predicate<Candidate> fits) {
         var best = root.best(fits);
         if (best == null && !lastChoices.isEmpty()) {
-            lastChoices.forEach(Seat::offer);
+            lastChoices.forEach(Leaf::offer);
             lastChoices.clear();
             best = root.best(fits);
         }
-        return Optional.ofNullable(best).map(seat -> seat.candidate);
+        return Optional.ofNullable(best).map(leaf -> leaf.candidate);
     }
 
     /** Whether the first node is at least as good a place as the second one. */
     boolean isAsGood(Candidate first, Candidate second) {
-        return seat(first).compareWithoutId(seat(second)) <= 0;
+        return leaf(first).compareWithoutId(leaf(second)) <= 0;
     }
 
     /** Whether the node is a last choice, as the group failed there too often lately. */
@@ -78,22 +78,22 @@ final class SpreadTree {
 
     /** Counts a task that was placed on the node. */
     void placed(Candidate candidate) {
-        seats.computeIfAbsent(candidate.node().getId(), _ -> new Seat(candidate, candidate.activeOf(serviceId) - 1))
+        leaves.computeIfAbsent(candidate.node().getId(), _ -> new Leaf(candidate, candidate.activeOf(serviceId) - 1))
                 .placed();
     }
 
-    private Seat seat(Candidate candidate) {
-        return seats.computeIfAbsent(candidate.node().getId(), _ -> new Seat(candidate, candidate.activeOf(serviceId)));
+    private Leaf leaf(Candidate candidate) {
+        return leaves.computeIfAbsent(candidate.node().getId(), _ -> new Leaf(candidate, candidate.activeOf(serviceId)));
     }
 
     /** A node in the tree. */
-    private final class Seat implements Comparable<Seat> {
+    private final class Leaf implements Comparable<Leaf> {
         private final Candidate candidate;
         private final boolean fails;
         private final List<Branch> path = new ArrayList<>();
         private int ofService;
 
-        Seat(Candidate candidate, int ofService) {
+        Leaf(Candidate candidate, int ofService) {
             this.candidate = candidate;
             this.fails = failing.contains(candidate.node().getId());
             this.ofService = ofService;
@@ -109,7 +109,7 @@ final class SpreadTree {
 
         /** Lets tasks be placed here. */
         void offer() {
-            path.getLast().seats.add(this);
+            path.getLast().leaves.add(this);
             for (int i = 1; i < path.size(); i++) {
                 if (!path.get(i).open) {
                     path.get(i).open = true;
@@ -120,14 +120,14 @@ final class SpreadTree {
 
         void placed() {
             // Out of the queues while the numbers change by which they are sorted.
-            boolean offered = take(path.getLast().seats, this);
+            boolean offered = take(path.getLast().leaves, this);
             for (int i = 1; i < path.size(); i++) {
                 path.get(i).open &= take(path.get(i - 1).openBranches, path.get(i));
             }
             ofService = candidate.activeOf(serviceId);
             path.forEach(passed -> passed.tasks++);
             if (offered) {
-                path.getLast().seats.add(this);
+                path.getLast().leaves.add(this);
             }
             for (int i = 1; i < path.size(); i++) {
                 if (path.get(i).open) {
@@ -136,7 +136,7 @@ final class SpreadTree {
             }
         }
 
-        int compareWithoutId(Seat other) {
+        int compareWithoutId(Leaf other) {
             if (fails != other.fails) {
                 return fails ? 1 : -1;
             }
@@ -149,13 +149,13 @@ final class SpreadTree {
             return compareLoad(other);
         }
 
-        private int compareLoad(Seat other) {
+        private int compareLoad(Leaf other) {
             int byService = Integer.compare(ofService, other.ofService);
             return byService != 0 ? byService : Integer.compare(candidate.activeTasks(), other.candidate.activeTasks());
         }
 
         @Override
-        public int compareTo(Seat other) {
+        public int compareTo(Leaf other) {
             int byLoad = compareLoad(other);
             return byLoad != 0
                     ? byLoad
@@ -176,7 +176,7 @@ final class SpreadTree {
         private final String value;
         private final Map<String, Branch> branches = new HashMap<>();
         private final PriorityQueue<Branch> openBranches = new PriorityQueue<>();
-        private final PriorityQueue<Seat> seats = new PriorityQueue<>();
+        private final PriorityQueue<Leaf> leaves = new PriorityQueue<>();
         private long tasks;
         private boolean open;
 
@@ -185,12 +185,12 @@ final class SpreadTree {
         }
 
         @Nullable
-        Seat best(Predicate<Candidate> fits) {
-            while (!seats.isEmpty()) {
-                if (fits.test(seats.peek().candidate)) {
-                    return seats.peek();
+        Leaf best(Predicate<Candidate> fits) {
+            while (!leaves.isEmpty()) {
+                if (fits.test(leaves.peek().candidate)) {
+                    return leaves.peek();
                 }
-                seats.poll();
+                leaves.poll();
             }
             while (!openBranches.isEmpty()) {
                 var found = openBranches.peek().best(fits);

@@ -105,13 +105,13 @@ public final class ClusterStates {
         private ClusterState seen;
         private final List<Touched> pending = new ArrayList<>();
         private int pendingKeys;
-        private final int mostSteps;
+        private final int maxSteps;
         private final Deque<Update> steps = new ArrayDeque<>();
         private boolean closed;
 
-        private Subscription(ClusterState seen, int mostSteps) {
+        private Subscription(ClusterState seen, int maxSteps) {
             this.seen = seen;
-            this.mostSteps = mostSteps;
+            this.maxSteps = maxSteps;
         }
 
         /** The state that the last update led to; at first, the one at subscription. */
@@ -169,7 +169,7 @@ public final class ClusterStates {
 
         /** Costs the publisher almost nothing: a slow reader merges its backlog itself. */
         private void add(Touched touched) {
-            if (pending.isEmpty() && steps.size() < mostSteps) {
+            if (pending.isEmpty() && steps.size() < maxSteps) {
                 var before = steps.isEmpty() ? seen : steps.getLast().after();
                 steps.addLast(new Update(before, current, touched));
                 return;

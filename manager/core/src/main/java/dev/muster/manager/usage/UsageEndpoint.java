@@ -14,28 +14,28 @@ import java.util.function.Supplier;
 
 /** Serves the usage that nodes have reported here to other managers. Any thread. */
 public final class UsageEndpoint extends UsagesGrpc.UsagesImplBase {
-    private final UsageStore book;
+    private final UsageStore store;
     private final BooleanSupplier leads;
 
     /** @param leads whether nodes talk to this manager */
-    public UsageEndpoint(UsageStore book, BooleanSupplier leads) {
-        this.book = book;
+    public UsageEndpoint(UsageStore store, BooleanSupplier leads) {
+        this.store = store;
         this.leads = leads;
     }
 
     @Override
     public void latestUsage(LatestUsageRequest request, StreamObserver<LatestUsageResponse> observer) {
-        answer(observer, book::latest);
+        answer(observer, store::latest);
     }
 
     @Override
     public void usageHistory(UsageHistoryRequest request, StreamObserver<UsageHistoryResponse> observer) {
-        answer(observer, () -> book.history(request.getNodeId()));
+        answer(observer, () -> store.history(request.getNodeId()));
     }
 
     @Override
     public void taskUsageHistory(TaskUsageHistoryRequest request, StreamObserver<TaskUsageHistoryResponse> observer) {
-        answer(observer, () -> book.history(request));
+        answer(observer, () -> store.history(request));
     }
 
     private <T> void answer(StreamObserver<T> observer, Supplier<T> answer) {

@@ -72,7 +72,7 @@ public final class UsageStore {
         return history.build();
     }
 
-    /** The number of nodes in the book. */
+    /** The number of nodes in the store. */
     int size() {
         return nodes.size();
     }

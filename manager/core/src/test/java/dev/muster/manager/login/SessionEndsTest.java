@@ -45,19 +45,19 @@ class SessionEndsTest {
     @Test
     void noSessionComesBackWhenThereAreTooManyToKeep() {
         DashboardState state = NONE;
-        for (int i = 0; i < 10 * SessionEnds.MAX_OF_ONE; i++) {
+        for (int i = 0; i < 10 * SessionEnds.MAX_PER_USER; i++) {
             state = SessionEnds.end(state, "ann", minutesAgo(1000 - i), NOW);
         }
-        for (int i = 0; i < 10 * SessionEnds.MAX_OF_ONE; i++) {
+        for (int i = 0; i < 10 * SessionEnds.MAX_PER_USER; i++) {
             assertThat(SessionEnds.ended(state, "ann", minutesAgo(1000 - i))).isTrue();
         }
-        assertThat(state.getEnded(0).getBeganMsCount()).isEqualTo(SessionEnds.MAX_OF_ONE);
+        assertThat(state.getEnded(0).getBeganMsCount()).isEqualTo(SessionEnds.MAX_PER_USER);
         assertThat(SessionEnds.ended(state, "ann", minutesAgo(1))).isFalse();
 
-        for (int i = 0; i < SessionEnds.MAX_PEOPLE + 5; i++) {
+        for (int i = 0; i < SessionEnds.MAX_USERS + 5; i++) {
             state = SessionEnds.end(state, "user" + i, minutesAgo(i < 10 ? 500 : 5), NOW);
         }
-        assertThat(state.getEndedCount()).isEqualTo(SessionEnds.MAX_PEOPLE);
+        assertThat(state.getEndedCount()).isEqualTo(SessionEnds.MAX_USERS);
         assertThat(SessionEnds.ended(state, "user0", minutesAgo(500))).isTrue();
         assertThat(SessionEnds.ended(state, "ann", minutesAgo(900))).isTrue();
         assertThat(SessionEnds.ended(state, "somebody", minutesAgo(4))).isFalse();

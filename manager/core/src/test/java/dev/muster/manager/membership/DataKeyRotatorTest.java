@@ -213,12 +213,12 @@ class DataKeyRotatorTest {
     void aMemberThatIsAwayIsWaitedForAndThenTheSameKeyIsUsed() {
         wish();
         away.add("n3");
-        var duty = leader("n1");
-        duty.pass();
-        duty.pass();
+        var rotator = leader("n1");
+        rotator.pass();
+        rotator.pass();
         assertThat(cluster().getActiveDataKey()).isEqualTo("k0");
         away.clear();
-        duty.pass();
+        rotator.pass();
         assertThat(cluster().getActiveDataKey()).isEqualTo("k1");
         assertThat(disks.get("n3").ids()).contains("k1");
     }
@@ -230,10 +230,10 @@ class DataKeyRotatorTest {
             duringTheCall = () -> {};
             wish();
         };
-        var duty = leader("n1");
-        duty.pass();
+        var rotator = leader("n1");
+        rotator.pass();
         assertThat(cluster().getActiveDataKey()).isEqualTo("k0");
-        duty.pass();
+        rotator.pass();
         assertThat(cluster().getActiveDataKey()).isEqualTo("k2");
         assertThat(cluster().getDataKeyRotation().getMade()).isEqualTo(2);
     }
@@ -289,21 +289,21 @@ class DataKeyRotatorTest {
     @Test
     void anOldKeyIsForgottenWhenNobodyNamesIt() {
         wish();
-        var duty = leader("n1");
-        duty.pass();
+        var rotator = leader("n1");
+        rotator.pass();
         disks.values().forEach(disk -> disk.named.clear());
         disks.get("n2").named.add("k0");
-        duty.pass();
+        rotator.pass();
         assertThat(cluster().getDataKeyRotation().getForgottenList())
                 .as("n2 names it")
                 .isEmpty();
         disks.get("n2").named.clear();
-        duty.pass();
+        rotator.pass();
         assertThat(cluster().getDataKeyRotation().getForgottenList())
                 .as("it is not asked all the time")
                 .isEmpty();
         now = now.plus(Duration.ofMinutes(2));
-        duty.pass();
+        rotator.pass();
         assertThat(cluster().getDataKeyRotation().getForgottenList()).containsExactly("k0");
     }
 }

@@ -26,14 +26,14 @@ class UsageStoreTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
     private final AtomicLong nanos = new AtomicLong(TimeUnit.DAYS.toNanos(-3));
-    private final UsageStore book = new UsageStore(nanos::get);
+    private final UsageStore store = new UsageStore(nanos::get);
 
     private void pass(int seconds) {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
     }
 
     private void hear(String node, NodeUsage.Builder usage, boolean whole) {
-        book.hear(
+        store.hear(
                 node,
                 HeartbeatRequest.newBuilder()
                         .setUsage(usage)
@@ -43,7 +43,7 @@ class UsageStoreTest {
     }
 
     private void hearNothingNew(String node) {
-        book.hear(node, HeartbeatRequest.getDefaultInstance(), PERIOD);
+        store.hear(node, HeartbeatRequest.getDefaultInstance(), PERIOD);
     }
 
     private static NodeUsage.Builder usage(int cpu, long memoryMib) {
@@ -59,7 +59,7 @@ class UsageStoreTest {
     }
 
     private ClusterUsage cluster() {
-        return new ClusterUsage(book, new Leader(Optional.empty()), () -> NOW, nanos::get);
+        return new ClusterUsage(store, new Leader(Optional.empty()), () -> NOW, nanos::get);
     }
 
     /** Another manager that leads, or none. */
@@ -97,7 +97,7 @@ class UsageStoreTest {
         assertThat(view.task(task("c"))).as("has ended").isEmpty();
 
         hear("node1", usage(1, 100), true);
-        assertThat(UsageView.of(book.latest()).task(task("a")))
+        assertThat(UsageView.of(store.latest()).task(task("a")))
                 .as("a new session")
                 .isEmpty();
     }
@@ -106,11 +106,11 @@ class UsageStoreTest {
     void nodesThatAreSilentUseNothingAnybodyKnows() {
         hear("node1", usage(50, 900), true);
         pass(15);
-        assertThat(book.latest().getNodesMap()).containsKey("node1");
+        assertThat(store.latest().getNodesMap()).containsKey("node1");
         pass(2);
-        assertThat(book.latest().getNodesMap()).isEmpty();
+        assertThat(store.latest().getNodesMap()).isEmpty();
         hearNothingNew("node1");
-        assertThat(book.latest().getNodesMap()).containsKey("node1");
+        assertThat(store.latest().getNodesMap()).containsKey("node1");
     }
 
     @Test
@@ -161,17 +161,17 @@ class UsageStoreTest {
         hear("node1", usage(1, 100), true);
         pass(15 * 60 + 1);
         hear("node2", usage(1, 100), true);
-        assertThat(book.history("node1").getPointsList()).isEmpty();
-        assertThat(book.size()).isEqualTo(1);
+        assertThat(store.history("node1").getPointsList()).isEmpty();
+        assertThat(store.size()).isEqualTo(1);
     }
 
     @Test
     void listsThatDoNotFitEachOtherAreLeftOut() {
         hear("node1", with(usage(1, 100), "a", 1, 1), true);
         hear("node1", usage(2, 100).addTasks(Ids.number("a")), false);
-        assertThat(UsageView.of(book.latest()).task(task("a"))).contains(new TaskUsage(1, 1024));
+        assertThat(UsageView.of(store.latest()).task(task("a"))).contains(new TaskUsage(1, 1024));
         hear("node1", usage(3, 100).addTasks(Ids.number("a")), true);
-        assertThat(book.latest().getNodesMap()).isEmpty();
+        assertThat(store.latest().getNodesMap()).isEmpty();
     }
 
     @Test
@@ -179,7 +179,7 @@ class UsageStoreTest {
         var leader = new Leader(Optional.of(LatestUsageResponse.newBuilder()
                 .putNodes("node7", usage(7, 7).build())
                 .build()));
-        var usage = new ClusterUsage(book, leader, () -> NOW, nanos::get);
+        var usage = new ClusterUsage(store, leader, () -> NOW, nanos::get);
         for (int i = 0; i < 10; i++) {
             assertThat(usage.latest().nodes()).containsOnlyKeys("node7");
         }

@@ -39,7 +39,7 @@ public final class ContainerdDaemon implements AutoCloseable {
     private static final Duration SUPERVISION = Duration.ofSeconds(2);
 
     private static final long OUTPUT_LIMIT_BYTES = 4L << 20;
-    private static final int LAST_WORDS_BYTES = 2048;
+    private static final int LAST_OUTPUT_BYTES = 2048;
 
     private final ContainerdConfig config;
     private final LongSupplier nanos;
@@ -266,14 +266,14 @@ public final class ContainerdDaemon implements AutoCloseable {
         if (!Files.exists(file) || Files.size(file) <= OUTPUT_LIMIT_BYTES) {
             return;
         }
-        byte[] end = tail(file, LAST_WORDS_BYTES * 16);
+        byte[] end = tail(file, LAST_OUTPUT_BYTES * 16);
         Files.write(file, end, StandardOpenOption.TRUNCATE_EXISTING);
     }
 
     private String lastWords() {
         Path file = config.outputFile();
         try {
-            String words = Files.exists(file) ? new String(tail(file, LAST_WORDS_BYTES), StandardCharsets.UTF_8) : "";
+            String words = Files.exists(file) ? new String(tail(file, LAST_OUTPUT_BYTES), StandardCharsets.UTF_8) : "";
             return words.isBlank()
                     ? "It wrote nothing to " + file + "; are containerd, runc and setsid installed?"
                     : "The end of " + file + ":\n" + words.strip();

@@ -164,7 +164,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             exits.starting(containerId);
             return tasks.start(containerId);
         } catch (RuntimeFailure e) {
-            exits.doubt(containerId);
+            exits.markUncertain(containerId);
             throw e;
         }
     }

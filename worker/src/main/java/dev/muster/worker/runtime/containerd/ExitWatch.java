@@ -120,7 +120,7 @@ final class ExitWatch implements AutoCloseable {
     }
 
     /** Notes that the container may not have started after all. */
-    void doubt(String containerId) {
+    void markUncertain(String containerId) {
         running.remove(containerId);
     }
 

@@ -52,8 +52,8 @@ public record DependencyCheck(Function<String, Optional<ServiceSpec>> services) 
                         + ", and there is no service of that name: create that one first, or make it optional");
             }
         }
-        DependencyCycles.through(spec, all).ifPresent(circle -> {
-            throw ControlFailure.invalid("services would wait for each other for ever: " + String.join(" -> ", circle));
+        DependencyCycles.through(spec, all).ifPresent(cycle -> {
+            throw ControlFailure.invalid("services would wait for each other for ever: " + String.join(" -> ", cycle));
         });
     }
 

@@ -35,7 +35,7 @@ public final class StackImages {
      */
     public record Decided(List<ServiceSpec> services, List<String> warnings) {}
 
-    private record Question(String image, String auth) {}
+    private record Lookup(String image, String auth) {}
 
     private final ImagePins pins;
 
@@ -45,7 +45,7 @@ public final class StackImages {
 
     public Decided decide(ClusterState state, ApplyStackRequest request) {
         var services = new ArrayList<ServiceSpec>();
-        var answers = new LinkedHashMap<Question, Future<ImagePins.Pinned>>();
+        var answers = new LinkedHashMap<Lookup, Future<ImagePins.Pinned>>();
         var warnings = new ArrayList<String>();
         var local = new HashMap<Integer, ImagePins.Pinned>();
         try (var registries = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -59,8 +59,8 @@ public final class StackImages {
                 services.add(authorized);
                 if (!local.containsKey(services.size() - 1) && asks(request.getResolveImage(), spec, deployed)) {
                     answers.computeIfAbsent(
-                            question(authorized),
-                            question -> registries.submit(() -> pins.pin(authorized, question.auth())));
+                            lookup(authorized),
+                            lookup -> registries.submit(() -> pins.pin(authorized, lookup.auth())));
                 }
             }
             for (var i = 0; i < services.size(); i++) {
@@ -73,7 +73,7 @@ public final class StackImages {
                             .filter(note -> !warnings.contains(note))
                             .ifPresent(warnings::add);
                 } else if (asks(request.getResolveImage(), spec, deployed)) {
-                    var pinned = answer(answers.get(question(spec)));
+                    var pinned = answer(answers.get(lookup(spec)));
                     if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
                         StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
                     }
@@ -111,8 +111,8 @@ public final class StackImages {
         return spec.getAnnotations().getLabelsOrDefault(IMAGE_LABEL, image);
     }
 
-    private static Question question(ServiceSpec spec) {
-        return new Question(spec.getTask().getContainer().getImage(), Services.auth(spec));
+    private static Lookup lookup(ServiceSpec spec) {
+        return new Lookup(spec.getTask().getContainer().getImage(), Services.auth(spec));
     }
 
     private static String auth(ServiceSpec spec, Optional<Service> deployed, Map<String, String> auths) {
