@@ -8,7 +8,7 @@
  * <p>The stages for a file: {@code document} (YAML with positions) → {@code schema} (version, forbidden keys) →
  * {@code interpolate} → {@code schema} (shape of every key) → {@code load} (long forms, then the merge of the files) →
  * {@code convert} (names, labels, messages). {@code grammar} parses the small values: durations, sizes, ports. Depends
- * on the messages of {@code proto} and on SnakeYAML.
+ * on {@code proto/api} and on SnakeYAML.
  */
 @NullMarked
 package dev.muster.stack;

@@ -3,9 +3,9 @@
  * them. The messages are the model everywhere, in the log, in memory and on the wire; they are never mapped to other
  * classes.
  *
- * <p>May depend on protobuf and the JDK only. Start reading at {@code objects.proto}; then
- * {@link dev.muster.api.TaskStates}, which defines the legal changes of a task's state, and {@link dev.muster.api.Ids}
- * and {@link dev.muster.api.Names}, which define ids and names.
+ * <p>May depend on protobuf, the JDK and {@code dev.muster.rpc}, with which the calls are declared. Start reading at
+ * {@code objects.proto}; then {@link dev.muster.api.TaskStates}, which defines the legal changes of a task's state, and
+ * {@link dev.muster.api.Ids} and {@link dev.muster.api.Names}, which define ids and names.
  */
 @NullMarked
 package dev.muster.api;

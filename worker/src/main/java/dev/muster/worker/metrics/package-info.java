@@ -4,7 +4,8 @@
  * {@link dev.muster.worker.metrics.DeviceMetrics}) and of cAdvisor
  * ({@link dev.muster.worker.metrics.ContainerMetrics}), so that dashboards and alerts for them work.
  *
- * <p>May depend on {@code runtime}, {@code image} and {@code task}. Start reading at {@code ContainerMetrics}.
+ * <p>May depend on {@code runtime}, {@code task}, {@code dev.muster.metrics} and Micrometer. Start reading at
+ * {@code ContainerMetrics}.
  */
 @NullMarked
 package dev.muster.worker.metrics;

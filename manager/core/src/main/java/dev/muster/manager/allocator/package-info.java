@@ -4,8 +4,8 @@
  * Nothing is kept outside the state: an address is free if no object in the state has it, so none can leak; cursors
  * only delay reuse.
  *
- * <p>May depend on {@code dev.muster.manager.state} and loop; never on orchestrators or the scheduler. Start reading at
- * {@link dev.muster.manager.allocator.AllocatorReconciler}.
+ * <p>May depend on {@code state}, {@code loop}, {@code placement} and {@code settings}; never on orchestrators or the
+ * scheduler. Start reading at {@link dev.muster.manager.allocator.AllocatorReconciler}.
  */
 @NullMarked
 package dev.muster.manager.allocator;

@@ -2,7 +2,7 @@
  * Signing in with a name and a password: password hashing ({@link dev.muster.manager.login.Passwords}), and delays
  * after failed logins ({@link dev.muster.manager.login.LoginDelays}). The users are stored in the cluster's state.
  *
- * <p>May depend on {@code dev.muster.api} only. Start reading at {@link dev.muster.manager.login.SignIn}.
+ * <p>May depend on {@code dev.muster.api} and Bouncy Castle. Start reading at {@link dev.muster.manager.login.SignIn}.
  */
 @NullMarked
 package dev.muster.manager.login;

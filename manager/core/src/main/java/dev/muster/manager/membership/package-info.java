@@ -6,8 +6,8 @@
  * does it); a demoted manager leaves the group before it loses its role. The leader also records in the state which
  * managers are reachable ({@link dev.muster.manager.membership.ManagerStatuses}).
  *
- * <p>May depend on {@code state}, {@code loop}, {@code write}, {@code dev.muster.api}, {@code dev.muster.pki} and gRPC;
- * Raft itself is behind {@link dev.muster.manager.membership.RaftGroup}. Start reading at
+ * <p>May depend on {@code state}, {@code loop}, {@code write}, {@code dev.muster.api}, {@code dev.muster.pki}, gRPC and
+ * Netty; Raft itself is behind {@link dev.muster.manager.membership.RaftGroup}. Start reading at
  * {@link dev.muster.manager.membership.MembershipPlan}.
  */
 @NullMarked

@@ -5,8 +5,8 @@
  * names. {@link dev.muster.manager.metrics.TaskWatch} counts events while this manager is the leader.
  * {@link dev.muster.manager.metrics.ScrapeTargets} lists the targets to scrape.
  *
- * <p>May depend on {@code state}, {@code loop}, {@code control}, {@code placement} and {@code scheduler}. Start reading
- * at {@code ClusterMetrics}.
+ * <p>May depend on {@code state}, {@code loop}, {@code control.service}, {@code placement}, {@code scheduler},
+ * {@code dev.muster.metrics}, Micrometer and Jackson. Start reading at {@code ClusterMetrics}.
  */
 @NullMarked
 package dev.muster.manager.metrics;

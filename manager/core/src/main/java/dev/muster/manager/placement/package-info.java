@@ -3,7 +3,7 @@
  * remaining resources. Used by all code that chooses nodes or checks a choice: scheduler, global services, constraint
  * enforcer, and the control API, which validates expressions.
  *
- * <p>May depend on {@code dev.muster.api} only. Pure. Start reading at
+ * <p>May depend on {@code state}, and the rules and templates below {@code dev.muster.api}. Pure. Start reading at
  * {@link dev.muster.manager.placement.Constraints}.
  */
 @NullMarked

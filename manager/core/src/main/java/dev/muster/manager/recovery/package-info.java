@@ -4,8 +4,9 @@
  * state was found on a disk that survived or in a {@link dev.muster.manager.recovery.ManagerBackup};
  * {@link dev.muster.manager.recovery.SoleManager} decides which objects change, and is pure.
  *
- * <p>May depend on {@code state}, {@code raft}, whose files it reads and writes while no manager runs on them, and the
- * checks in {@code control}. Start reading at {@code ManagerRecovery}.
+ * <p>May depend on the manager's root package, {@code state}, {@code settings}, {@code dev.muster.pki}, the checks in
+ * {@code control.node}, and {@code raft}, whose files it reads and writes while no manager runs on them. Start reading
+ * at {@code ManagerRecovery}.
  */
 @NullMarked
 package dev.muster.manager.recovery;

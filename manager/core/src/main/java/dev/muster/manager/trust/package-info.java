@@ -3,8 +3,8 @@
  * root's key, the cluster or an external CA, {@link dev.muster.manager.trust.RootUpdate} turns a user's request into
  * the start of a rotation, and {@link dev.muster.manager.trust.CfsslAuthority} speaks to external CAs.
  *
- * <p>May depend on {@code settings}, {@code dev.muster.api}, {@code dev.muster.pki} and Jackson. Start reading at
- * {@code Signers}.
+ * <p>May depend on {@code settings}, {@code dev.muster.api}, {@code dev.muster.pki}, {@code dev.muster.dial} and
+ * Jackson. Start reading at {@code Signers}.
  */
 @NullMarked
 package dev.muster.manager.trust;

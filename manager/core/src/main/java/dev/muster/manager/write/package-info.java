@@ -2,7 +2,8 @@
  * Writes the changes that are requested from outside the loops: read, decide, propose, and retry if another change came
  * first. Used by the code that serves users and agents (control, dispatcher, ca).
  *
- * <p>May depend on {@code state} and {@code difference}. Start reading at {@link dev.muster.manager.write.Writer}.
+ * <p>May depend on {@code state}, {@code difference} and {@code dev.muster.pki}. Start reading at
+ * {@link dev.muster.manager.write.Writer}.
  */
 @NullMarked
 package dev.muster.manager.write;

@@ -23,7 +23,7 @@ class MembershipUpdaterTest {
     private final LocalLog log = new LocalLog(states);
     private final AtomicInteger written = new AtomicInteger();
 
-    /** Constant writes to objects other than nodes must not keep the duty from checking again. */
+    /** Constant writes to objects other than nodes must not keep the updater from checking again. */
     @Test
     void itIsTimeToLookHoweverMuchElseIsWritten() {
         try (var updates = states.subscribe()) {

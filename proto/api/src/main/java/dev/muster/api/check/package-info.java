@@ -2,8 +2,8 @@
  * Checks specs in isolation, with swarm's error messages. Managers apply the checks to every request, and
  * {@code stack config} applies them without a cluster. A check throws {@link dev.muster.api.check.SpecFailure}.
  *
- * <p>May depend on {@code dev.muster.api} and {@code dev.muster.rpc} only. Pure. Start reading at
- * {@link dev.muster.api.check.StackSpecCheck}.
+ * <p>May depend on {@code dev.muster.api}, {@code container}, {@code template}, {@code gotemplate} and
+ * {@code dev.muster.rpc}. Pure. Start reading at {@link dev.muster.api.check.StackSpecCheck}.
  */
 @NullMarked
 package dev.muster.api.check;

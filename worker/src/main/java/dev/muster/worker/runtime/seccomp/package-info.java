@@ -1,6 +1,6 @@
 /**
  * Compiles an OCI spec's seccomp profile into the kernel's filter format, for OCI runtimes that accept compiled
- * filters. Start reading at {@code SeccompFilters}.
+ * filters. May depend on {@code runtime} and Jackson. Start reading at {@code SeccompFilters}.
  */
 @NullMarked
 package dev.muster.worker.runtime.seccomp;

@@ -1,7 +1,8 @@
 /**
  * The calls for networks.
  *
- * <p>Start reading at {@code Networks}.
+ * <p>May depend on {@code control.request}, {@code state}, {@code placement}, {@code dev.muster.api.check} and
+ * {@code dev.muster.rpc}. Start reading at {@code Networks}.
  */
 @NullMarked
 package dev.muster.manager.control.network;

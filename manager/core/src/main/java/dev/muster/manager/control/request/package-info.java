@@ -1,7 +1,8 @@
 /**
  * What all calls share: transactions, failures, lookups by name, filters.
  *
- * <p>Start reading at {@code Transactions}.
+ * <p>May depend on {@code state}, {@code write}, {@code settings}, {@code dev.muster.api.check} and
+ * {@code dev.muster.rpc}. Start reading at {@code Transactions}.
  */
 @NullMarked
 package dev.muster.manager.control.request;

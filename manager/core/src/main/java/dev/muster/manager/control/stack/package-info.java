@@ -1,7 +1,9 @@
 /**
  * Deploys and removes stacks, each as one change.
  *
- * <p>Start reading at {@code Stacks}.
+ * <p>May depend on {@code control.request}, {@code control.service}, {@code control.network}, {@code control.payload},
+ * {@code state}, {@code placement}, {@code revision}, {@code difference}, {@code dev.muster.stack} and
+ * {@code dev.muster.rpc}. Start reading at {@code Stacks}.
  */
 @NullMarked
 package dev.muster.manager.control.stack;
