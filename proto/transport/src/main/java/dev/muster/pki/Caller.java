@@ -2,12 +2,7 @@ package dev.muster.pki;
 
 import io.grpc.Attributes;
 import io.grpc.Context;
-import io.grpc.Contexts;
 import io.grpc.Grpc;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
@@ -42,17 +37,6 @@ public record Caller(Optional<PeerIdentity> identity, String address) {
     /** The call's context with this caller in it, for servers and tests that know the caller otherwise. */
     public Context within(Context context) {
         return context.withValue(KEY, this);
-    }
-
-    /** Makes the caller known to every call. Checks nothing. */
-    public static ServerInterceptor interceptor() {
-        return new ServerInterceptor() {
-            @Override
-            public <Q, R> ServerCall.Listener<Q> interceptCall(
-                    ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-                return Contexts.interceptCall(of(call.getAttributes()).within(Context.current()), call, headers, next);
-            }
-        };
     }
 
     /** The caller behind a connection. */

@@ -40,9 +40,6 @@ public final class CertificateAuthority {
     /** Certificates are backdated by this much, because the clocks of hosts differ. */
     public static final Duration BACKDATED = Duration.ofHours(1);
 
-    /** Lifetime of a node's certificate unless the cluster says otherwise. */
-    public static final Duration DEFAULT_LIFETIME = Duration.ofDays(90);
-
     /** Twenty years of 365 days, as swarm's root. */
     private static final Duration ROOT_LIFETIME = Duration.ofDays(20 * 365);
 

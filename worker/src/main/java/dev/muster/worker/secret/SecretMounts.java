@@ -1,7 +1,6 @@
 package dev.muster.worker.secret;
 
 import dev.muster.worker.mount.MountFailure;
-import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.mount.Mounts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,11 +110,6 @@ public final class SecretMounts {
         } catch (IOException e) {
             throw new SecretFailure("could not list " + directory + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Whether the task's tmpfs is in place. */
-    public boolean mounted(String taskId) {
-        return MountTable.isMountPoint(root(taskId));
     }
 
     private Path root(String taskId) {

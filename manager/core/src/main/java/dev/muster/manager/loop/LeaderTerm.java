@@ -12,8 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -103,13 +101,6 @@ public final class LeaderTerm implements AutoCloseable {
         requireOpen();
         owned.push(resource);
         return resource;
-    }
-
-    /** The reasons that each loop gave in its last pass, by loop. */
-    public synchronized Map<String, List<Reason>> reasons() {
-        var reasons = new TreeMap<String, List<Reason>>();
-        drivers.forEach(driver -> reasons.put(driver.loop().name(), driver.reasons()));
-        return reasons;
     }
 
     @Override

@@ -5,8 +5,4 @@ public final class UnreadableLogException extends RuntimeException {
     public UnreadableLogException(String message) {
         super(message);
     }
-
-    public UnreadableLogException(String message, Throwable cause) {
-        super(message, cause);
-    }
 }

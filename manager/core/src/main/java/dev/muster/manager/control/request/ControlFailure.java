@@ -41,11 +41,6 @@ public final class ControlFailure extends RpcFailure {
         return new ControlFailure(RpcCode.UNIMPLEMENTED, message);
     }
 
-    /** A swarm feature that this version lacks. It is refused explicitly, never ignored. */
-    static ControlFailure notYet(String what) {
-        return unimplemented(what + ": not supported yet");
-    }
-
     /**
      * The object was written since the caller read it. Swarm has no error code for this, so clients match on the text.
      */
