@@ -72,7 +72,7 @@ public final class Enrollment {
         var shortTimeout = timeout.compareTo(RESTART) < 0 ? timeout : RESTART;
         return attempt(managers, timeout, shortTimeout, address -> {
             var roots = fetchRoots(address, joinToken);
-            var tls = TlsContexts.anonymous(new PinnedRoot(roots, clock));
+            var tls = TlsContexts.anonymous(EnrollmentTrust.managers(roots, clock));
             return identity(keys, issue(address, tls, request), roots);
         });
     }
@@ -92,7 +92,7 @@ public final class Enrollment {
     }
 
     private TrustRoots fetchRoots(ManagerAddress address, JoinToken token) {
-        var channel = ManagerChannel.brief(address, TlsContexts.anonymous(new AnyRoot()));
+        var channel = ManagerChannel.brief(address, TlsContexts.anonymous(EnrollmentTrust.anyServer()));
         try {
             var response = NodeCaGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(CALL_TIMEOUT)
@@ -177,7 +177,7 @@ public final class Enrollment {
         try {
             return managers.stream().map(ManagerAddress::parse).toList();
         } catch (IllegalArgumentException e) {
-            throw new EnrollmentFailure(Reason.INVALID, e.getMessage());
+            throw new EnrollmentFailure(Reason.INVALID, String.valueOf(e.getMessage()));
         }
     }
 
@@ -206,7 +206,9 @@ public final class Enrollment {
     private static Duration retryTimeout(Throwable cause, Duration timeout, Duration shortTimeout) {
         boolean refused = cause instanceof ConnectException
                 && String.valueOf(cause.getMessage()).contains("refused");
-        return refused || cause instanceof UnknownHostException || cause instanceof SSLException ? shortTimeout : timeout;
+        return refused || cause instanceof UnknownHostException || cause instanceof SSLException
+                ? shortTimeout
+                : timeout;
     }
 
     private static Duration longer(Duration one, Duration other) {

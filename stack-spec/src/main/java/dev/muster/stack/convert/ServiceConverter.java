@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Converts one service of a stack to its spec. Everything whose order in a file does not matter is sorted, so that
@@ -313,38 +314,41 @@ final class ServiceConverter {
     }
 
     private List<SecretReference> secrets(String service, Value.Mapping definition) {
-        List<SecretReference> references = new ArrayList<>();
-        for (Value item : definition.items("secrets")) {
-            Value.Mapping written = (Value.Mapping) item;
-            String source = written.text("source");
-            Optional<Value.Mapping> entry = entry("secrets", source);
-            if (entry.isEmpty()) {
-                undefined(service, "secret", source, new Value.Field(written.at(), written));
-                continue;
-            }
-            references.add(SecretReference.newBuilder()
-                    .setSecretName(namespace.nameOf(source, entry.get()))
-                    .setFile(file(service, written))
-                    .build());
-        }
+        List<SecretReference> references = references(
+                service,
+                definition,
+                "secret",
+                (name, file) -> SecretReference.newBuilder()
+                        .setSecretName(name)
+                        .setFile(file)
+                        .build());
         references.sort(Comparator.comparing(SecretReference::getSecretName));
         return references;
     }
 
     private List<ConfigReference> configs(String service, Value.Mapping definition) {
-        List<ConfigReference> references = new ArrayList<>();
-        for (Value item : definition.items("configs")) {
+        return references(
+                service,
+                definition,
+                "config",
+                (name, file) -> ConfigReference.newBuilder()
+                        .setConfigName(name)
+                        .setFile(file)
+                        .build());
+    }
+
+    private <R> List<R> references(
+            String service, Value.Mapping definition, String kind, BiFunction<String, FileTarget, R> reference) {
+        List<R> references = new ArrayList<>();
+        for (Value item : definition.items(kind + "s")) {
             Value.Mapping written = (Value.Mapping) item;
             String source = written.text("source");
-            Optional<Value.Mapping> entry = entry("configs", source);
+            Optional<Value.Mapping> entry = entry(kind + "s", source);
             if (entry.isEmpty()) {
-                undefined(service, "config", source, new Value.Field(written.at(), written));
+                undefined(service, kind, source, new Value.Field(written.at(), written));
                 continue;
             }
-            references.add(ConfigReference.newBuilder()
-                    .setConfigName(namespace.nameOf(source, entry.get()))
-                    .setFile(file(service, written))
-                    .build());
+            references.add(reference.apply(namespace.nameOf(source, entry.get()), file(service, written)));
         }
         return references;
     }

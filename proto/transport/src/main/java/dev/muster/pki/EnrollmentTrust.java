@@ -9,22 +9,41 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts managers under the given roots. A joining node uses it before it knows more about its cluster. */
-final class PinnedRoot extends X509ExtendedTrustManager {
-    private final TrustRoots roots;
-    private final InstantSource clock;
+/** The servers that a joining node trusts, before it knows more about its cluster. For clients only. */
+final class EnrollmentTrust extends X509ExtendedTrustManager {
+    private interface Check {
+        void verify(List<X509Certificate> chain) throws CertificateException;
+    }
 
-    PinnedRoot(TrustRoots roots, InstantSource clock) {
-        this.roots = roots;
-        this.clock = clock;
+    private final List<X509Certificate> issuers;
+    private final Check check;
+
+    private EnrollmentTrust(List<X509Certificate> issuers, Check check) {
+        this.issuers = issuers;
+        this.check = check;
+    }
+
+    /**
+     * Trusts any server. It is only for fetching a root certificate that is then checked against a join token's digest.
+     * Nothing secret is sent over such a connection, and nothing from it is trusted before that check.
+     */
+    static EnrollmentTrust anyServer() {
+        return new EnrollmentTrust(List.of(), _ -> {});
+    }
+
+    /** Trusts managers under the given roots. */
+    static EnrollmentTrust managers(TrustRoots roots, InstantSource clock) {
+        return new EnrollmentTrust(roots.certificates(), chain -> {
+            var peer = roots.verify(chain, clock.instant());
+            if (peer.role() != NodeRole.ROLE_MANAGER) {
+                throw new CertificateException("node " + peer.nodeId() + " is not a manager");
+            }
+        });
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        var peer = roots.verify(List.of(chain), clock.instant());
-        if (peer.role() != NodeRole.ROLE_MANAGER) {
-            throw new CertificateException("node " + peer.nodeId() + " is not a manager");
-        }
+        check.verify(List.of(chain));
     }
 
     @Override
@@ -54,6 +73,6 @@ final class PinnedRoot extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return roots.certificates().toArray(X509Certificate[]::new);
+        return issuers.toArray(X509Certificate[]::new);
     }
 }
