@@ -42,7 +42,7 @@ public final class ManagerKeys {
         } catch (LockedException e) {
             throw new ManagerLocked(e);
         } catch (RaftException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
     }
 

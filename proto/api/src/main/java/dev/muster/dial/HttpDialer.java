@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -49,7 +49,7 @@ public final class HttpDialer implements AutoCloseable {
     private final Duration connectLimit;
     private final ProxySelector proxies;
     private final HttpClient byName;
-    private final Map<Server, Route> routes = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<Server, Route> routes = new LinkedHashMap<>(16, 0.75f, true);
 
     private record Server(String host, int port) {}
 
@@ -189,7 +189,7 @@ public final class HttpDialer implements AutoCloseable {
         HttpClient client = known == null ? clientFor(server.host()) : known.client();
         routes.put(server, new Route(address, client));
         if (routes.size() > MAX_ROUTES) {
-            routes.remove(routes.keySet().iterator().next()).client().shutdown();
+            routes.pollFirstEntry().getValue().client().shutdown();
         }
         return client;
     }

@@ -45,7 +45,7 @@ final class Dependencies {
                             .forEach((other, entry) -> add(name, other, entry.value(), services, found)));
             all.put(name, found);
         });
-        breakCircles();
+        breakCycles();
     }
 
     /**
@@ -86,37 +86,37 @@ final class Dependencies {
     }
 
     /** Visits the services depth first, and drops each dependency that closes a cycle. */
-    private void breakCircles() {
+    private void breakCycles() {
         Set<String> done = new HashSet<>();
         for (String start : all.keySet()) {
-            Deque<String> way = new ArrayDeque<>();
+            Deque<String> path = new ArrayDeque<>();
             Deque<Iterator<String>> left = new ArrayDeque<>();
-            Set<String> onWay = new HashSet<>();
+            Set<String> onPath = new HashSet<>();
             if (done.add(start)) {
-                enter(start, way, left, onWay);
+                enter(start, path, left, onPath);
             }
-            while (!way.isEmpty()) {
+            while (!path.isEmpty()) {
                 if (!left.element().hasNext()) {
-                    onWay.remove(way.pop());
+                    onPath.remove(path.pop());
                     left.pop();
                     continue;
                 }
                 String next = left.element().next();
-                if (onWay.contains(next)) {
+                if (onPath.contains(next)) {
                     left.element().remove();
-                    warnings.add("service " + way.element() + " does not wait for " + next
+                    warnings.add("service " + path.element() + " does not wait for " + next
                             + ", because that would form a cycle: see depends_on");
                 } else if (done.add(next)) {
-                    enter(next, way, left, onWay);
+                    enter(next, path, left, onPath);
                 }
             }
         }
     }
 
-    private void enter(String service, Deque<String> way, Deque<Iterator<String>> left, Set<String> onWay) {
-        way.push(service);
-        left.push(all.get(service).keySet().iterator());
-        onWay.add(service);
+    private void enter(String service, Deque<String> path, Deque<Iterator<String>> left, Set<String> onPath) {
+        path.push(service);
+        left.push(all.getOrDefault(service, Map.of()).keySet().iterator());
+        onPath.add(service);
     }
 
     Collection<Dependency> of(String service) {

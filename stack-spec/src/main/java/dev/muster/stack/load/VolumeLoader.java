@@ -34,8 +34,7 @@ final class VolumeLoader {
     /** The absolute path on the node. A path with a drive letter of Windows is refused. */
     private String source(String path, Position at) {
         if (path.matches(DRIVE)) {
-            context
-                    .problems()
+            context.problems()
                     .add(at, "\"" + path + "\" is a Windows path", "nodes run Linux: write a path such as /srv/data");
             return path;
         }
@@ -61,9 +60,7 @@ final class VolumeLoader {
         try {
             return size.isText() ? Value.Scalar.of(size.at(), ByteSize.parse(size.text())) : size;
         } catch (SyntaxFailure failure) {
-            context
-                    .problems()
-                    .add(size.at(), "tmpfs size: " + failure.getMessage(), "expected a size such as 64m");
+            context.problems().add(size.at(), "tmpfs size: " + failure.getMessage(), "expected a size such as 64m");
             return Value.Scalar.of(size.at(), 0L);
         }
     }
@@ -71,8 +68,7 @@ final class VolumeLoader {
     private Stream<Value> shortForm(Value.Scalar scalar) {
         List<String> parts = split(scalar.text());
         if (scalar.text().isBlank() || parts.stream().anyMatch(String::isEmpty) || parts.size() > 3) {
-            context
-                    .problems()
+            context.problems()
                     .add(
                             scalar.at(),
                             "invalid volume specification: \"" + scalar.text() + "\"",
@@ -125,8 +121,7 @@ final class VolumeLoader {
             return mount.with("bind", text(Value.Mapping.empty(mount.at()), "propagation", option));
         }
         if (!NO_EFFECT.contains(option)) {
-            context
-                    .warnings()
+            context.warnings()
                     .add(mount.at() + ": ignoring unknown volume option \"" + option + "\""
                             + (bind ? "" : " of volume \"" + mount.text("source") + "\""));
         }

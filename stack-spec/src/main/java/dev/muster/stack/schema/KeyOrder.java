@@ -5,12 +5,11 @@ import dev.muster.stack.schema.Shape.Either;
 import dev.muster.stack.schema.Shape.Keyed;
 import dev.muster.stack.schema.Shape.ListOf;
 import dev.muster.stack.schema.Shape.MapOf;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The order in which {@code stack config} prints a stack, so that equal stacks print equally: known keys in the
@@ -46,15 +45,13 @@ public final class KeyOrder {
         List<String> known = shape.flatMap(KeyOrder::keyed)
                 .map(keyed -> List.copyOf(keyed.keys().keySet()))
                 .orElse(List.of());
-        List<String> keys = new ArrayList<>(mapping.fields().keySet());
-        keys.sort(Comparator.comparingInt((String key) -> rank(key, known)).thenComparing(Comparator.naturalOrder()));
-        Map<String, Value.Field> fields = new LinkedHashMap<>();
-        for (String key : keys) {
-            Value.Field field = mapping.fields().get(key);
-            fields.put(
-                    key,
-                    new Value.Field(field.key(), arrange(field.value(), shape.flatMap(holder -> below(holder, key)))));
-        }
+        Map<String, Value.Field> fields = new TreeMap<>(
+                Comparator.comparingInt((String key) -> rank(key, known)).thenComparing(Comparator.naturalOrder()));
+        mapping.fields()
+                .forEach((key, field) -> fields.put(
+                        key,
+                        new Value.Field(
+                                field.key(), arrange(field.value(), shape.flatMap(holder -> below(holder, key))))));
         return new Value.Mapping(mapping.at(), fields);
     }
 

@@ -63,7 +63,7 @@ public final class Suggestions {
             return "";
         }
         String name = mapping.fields().keySet().iterator().next();
-        if (!(mapping.fields().get(name).value() instanceof Value.Scalar value)) {
+        if (!(mapping.fields().values().iterator().next().value() instanceof Value.Scalar value)) {
             return "";
         }
         boolean variable = shape instanceof Plain plain && plain.format() == Shape.Format.PAIR;

@@ -79,7 +79,7 @@ public final class HealthWatch implements AutoCloseable {
             result = prober.probe(ExecPlan.of(check.command(), check.timeout()));
         } catch (RuntimeFailure e) {
             // The container may be ending right now. Other components detect that.
-            return new Outcome(false, -1, e.getMessage());
+            return new Outcome(false, -1, String.valueOf(e.getMessage()));
         }
         return switch (result) {
             case ExecResult.Ended(var code, var output) -> new Outcome(code == 0, code, output);

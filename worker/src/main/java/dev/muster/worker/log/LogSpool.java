@@ -222,7 +222,7 @@ public final class LogSpool implements ContainerLogs {
 
     private void note(WatchKey key, Set<String> grown) {
         if (key.watchable() instanceof Path spool) {
-            grown.add(spool.getParent().getFileName().toString());
+            grown.add(spool.getName(spool.getNameCount() - 2).toString());
         }
         key.pollEvents();
         key.reset();

@@ -44,7 +44,7 @@ public final class BlockingCalls {
             // The work has just finished, so its result belongs to the caller.
             Thread.currentThread().interrupt();
         }
-        result.compareAndSet(null, Optional::empty);
-        return result.get().get();
+        var finished = result.compareAndExchange(null, Optional::empty);
+        return finished == null ? Optional.empty() : finished.get();
     }
 }

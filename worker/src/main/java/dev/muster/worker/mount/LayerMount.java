@@ -6,6 +6,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,10 +49,10 @@ public final class LayerMount {
     }
 
     private static Path commonParent(List<Path> layers) {
-        Path parent = layers.getFirst().toAbsolutePath().getParent();
+        Path parent = Objects.requireNonNull(layers.getFirst().toAbsolutePath().getParent());
         for (Path each : layers) {
             while (!each.startsWith(parent)) {
-                parent = parent.getParent();
+                parent = Objects.requireNonNull(parent.getParent(), "the paths of layers are absolute");
             }
         }
         return parent;

@@ -42,7 +42,7 @@ public final class ManagerBackup {
         } catch (LockedException e) {
             throw new ManagerLocked(e);
         } catch (RaftException | UnreadableLogException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -56,7 +56,7 @@ public final class ManagerRecovery {
                     Long.toString(found.index()));
             begin(config, self, found.state(), found.index(), settings, keys.ring(), sources);
         } catch (RaftException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -79,7 +79,7 @@ public final class ManagerRecovery {
                     keys,
                     sources);
         } catch (RaftException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -103,7 +103,7 @@ public final class ManagerRecovery {
         try {
             state = SoleManager.of(found, survivor, settings, sources.clock().instant());
         } catch (IllegalStateException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
         state.cluster().ifPresent(cluster -> ClusterSpecCheck.check(cluster.getSpec()));
         Seed.write(config.directory(), state, index, keys);

@@ -55,21 +55,22 @@ final class Explanation {
     private List<NodeFilter> reasons() {
         return filters.stream()
                 .filter(leftOut::containsKey)
-                .sorted(Comparator.comparingInt(
-                        (NodeFilter filter) -> -leftOut.get(filter).size()))
+                .sorted(Comparator.comparingInt((NodeFilter filter) ->
+                        -leftOut.getOrDefault(filter, List.of()).size()))
                 .toList();
     }
 
     private String words() {
         var reasons = reasons().stream()
-                .map(filter -> filter.explain(leftOut.get(filter).size()))
+                .map(filter ->
+                        filter.explain(leftOut.getOrDefault(filter, List.of()).size()))
                 .collect(Collectors.joining("; "));
         return "no suitable node" + (reasons.isEmpty() ? "" : " (" + reasons + ")");
     }
 
     private String details() {
         return reasons().stream()
-                .map(filter -> filter.details().apply(leftOut.get(filter), all))
+                .map(filter -> filter.details().apply(leftOut.getOrDefault(filter, List.of()), all))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
     }

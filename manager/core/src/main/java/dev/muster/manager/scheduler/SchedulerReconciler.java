@@ -108,7 +108,7 @@ public final class SchedulerReconciler implements ControlLoop {
 
     private static Optional<TaskGroup> hopeful(
             ClusterState state, PlacementPass pass, Touched touched, SortedMap<String, Task> tasks) {
-        var first = tasks.get(tasks.firstKey());
+        var first = tasks.firstEntry().getValue();
         if (!first.getNodeId().isEmpty()) {
             var there = tasks.values().stream()
                     .filter(task -> touched.roomierNodes().contains(task.getNodeId()))
@@ -120,6 +120,6 @@ public final class SchedulerReconciler implements ControlLoop {
     }
 
     private static TaskGroup group(ClusterState state, SortedMap<String, Task> tasks) {
-        return new TaskGroup(state.revision(tasks.get(tasks.firstKey())), new ArrayList<>(tasks.values()));
+        return new TaskGroup(state.revision(tasks.firstEntry().getValue()), new ArrayList<>(tasks.values()));
     }
 }

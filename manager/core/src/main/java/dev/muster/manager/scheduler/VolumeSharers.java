@@ -83,7 +83,8 @@ final class VolumeSharers {
     private Optional<String> node(Service service, long slot, List<String> volumes) {
         var slots = state.slots(service.getId());
         // The only task of a service may be in any slot.
-        var tasks = slots.size() == 1 ? slots.get(slots.firstKey()).values() : state.tasksBySlot(service.getId(), slot);
+        var tasks =
+                slots.size() == 1 ? slots.firstEntry().getValue().values() : state.tasksBySlot(service.getId(), slot);
         return Optional.ofNullable(placed.get(new Key(service.getId(), volumes)))
                 .or(() -> tasks.stream()
                         .filter(task -> !task.getNodeId().isEmpty())

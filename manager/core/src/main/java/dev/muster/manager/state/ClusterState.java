@@ -17,7 +17,6 @@ import dev.muster.api.Subnet;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.User;
-import dev.muster.api.Volume;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything the managers agree on, as one immutable value: the stored objects of each kind, sorted by id, and the
- * indexes that loops need. Only {@link ClusterReducer} makes the next value (and {@link ClusterStateBuilder}, for
+ * indexes that loops need. Only {@link ClusterReducer} makes the next value (and {@code ClusterStateBuilder}, in
  * tests). Iteration order is the same on every manager. All maps are read-only; {@code tailMap} and {@code subMap} on
  * them cost as much as a lookup.
  */
@@ -77,7 +76,7 @@ public final class ClusterState {
     /** The cluster itself; absent only before the first change set. */
     public Optional<Cluster> cluster() {
         var clusters = this.<Cluster>table(Kind.KIND_CLUSTER);
-        return clusters.isEmpty() ? Optional.empty() : Optional.of(clusters.get(clusters.firstKey()));
+        return clusters.isEmpty() ? Optional.empty() : Optional.ofNullable(clusters.get(clusters.firstKey()));
     }
 
     public SortedMap<String, Node> nodes() {
@@ -193,10 +192,6 @@ public final class ClusterState {
 
     public Optional<Config> config(String id) {
         return Optional.ofNullable(configs().get(id));
-    }
-
-    public SortedMap<String, Volume> volumes() {
-        return table(Kind.KIND_VOLUME);
     }
 
     /** The audit entries, oldest first. */

@@ -54,7 +54,9 @@ final class ContainerTasks {
         } catch (StatusRuntimeException e) {
             RuntimeFailure failure = client.failure("create container " + plan.id(), e);
             // A refusal by the OCI runtime means an invalid plan: a missing command or mount source.
-            throw ContainerdClient.refused(e) ? new RuntimeFailure(Kind.INVALID, failure.getMessage(), e) : failure;
+            throw ContainerdClient.refused(e)
+                    ? new RuntimeFailure(Kind.INVALID, String.valueOf(failure.getMessage()), e)
+                    : failure;
         }
     }
 

@@ -158,7 +158,8 @@ public final class ContainerdDaemon implements AutoCloseable {
             return;
         }
         Path parent = directory.getParent();
-        if (Files.readString(directory.resolve("cpuset.cpus")).isBlank()
+        if (parent != null
+                && Files.readString(directory.resolve("cpuset.cpus")).isBlank()
                 && Files.exists(parent.resolve("cpuset.cpus"))) {
             inheritCpuset(parent);
             for (String file : List.of("cpuset.cpus", "cpuset.mems")) {

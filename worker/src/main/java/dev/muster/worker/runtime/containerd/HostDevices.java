@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -105,20 +106,24 @@ final class HostDevices {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
-        int mode = (Integer) attributes.get("mode");
+        int mode = attribute(attributes, "mode").intValue();
         if ((mode & TYPE) != CHARACTERS && (mode & TYPE) != BLOCKS) {
             return Optional.empty();
         }
-        long number = (Long) attributes.get("rdev");
+        long number = attribute(attributes, "rdev").longValue();
         return Optional.of(new HostDevice(
                 target.toString(),
                 (mode & TYPE) == CHARACTERS ? "c" : "b",
                 major(number),
                 minor(number),
                 mode & ~TYPE,
-                (Integer) attributes.get("uid"),
-                (Integer) attributes.get("gid"),
+                attribute(attributes, "uid").intValue(),
+                attribute(attributes, "gid").intValue(),
                 access));
+    }
+
+    private static Number attribute(Map<String, Object> attributes, String name) {
+        return (Number) Objects.requireNonNull(attributes.get(name), name);
     }
 
     /** As in glibc's sys/sysmacros.h. */

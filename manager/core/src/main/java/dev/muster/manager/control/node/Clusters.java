@@ -121,7 +121,9 @@ public final class Clusters {
             updated.getSpecBuilder().getAnnotationsBuilder().setName(ClusterSettings.NAME);
             return updated.build();
         } catch (TrustFailure e) {
-            throw e.temporary() ? ControlFailure.unavailable(e.getMessage()) : ControlFailure.invalid(e.getMessage());
+            throw e.temporary()
+                    ? ControlFailure.unavailable(String.valueOf(e.getMessage()))
+                    : ControlFailure.invalid(String.valueOf(e.getMessage()));
         }
     }
 

@@ -67,7 +67,7 @@ public final class Transactions {
         try {
             return call.get();
         } catch (ReadFailedException e) {
-            throw ControlFailure.unavailable(e.getMessage());
+            throw ControlFailure.unavailable(String.valueOf(e.getMessage()));
         } catch (WriteFailure e) {
             throw new ControlFailure(code(e.result()), e.text());
         }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -30,6 +31,8 @@ public final class StackImages {
     static final String IMAGE_LABEL = "com.docker.stack.image";
 
     /**
+     * The services as they are to be stored.
+     *
      * @param services with credentials and pinned images, in the request's order
      * @param warnings for the user
      */
@@ -59,8 +62,7 @@ public final class StackImages {
                 services.add(authorized);
                 if (!local.containsKey(services.size() - 1) && asks(request.getResolveImage(), spec, deployed)) {
                     answers.computeIfAbsent(
-                            lookup(authorized),
-                            lookup -> registries.submit(() -> pins.pin(authorized, lookup.auth())));
+                            lookup(authorized), lookup -> registries.submit(() -> pins.pin(authorized, lookup.auth())));
                 }
             }
             for (var i = 0; i < services.size(); i++) {
@@ -73,7 +75,7 @@ public final class StackImages {
                             .filter(note -> !warnings.contains(note))
                             .ifPresent(warnings::add);
                 } else if (asks(request.getResolveImage(), spec, deployed)) {
-                    var pinned = answer(answers.get(lookup(spec)));
+                    var pinned = answer(Objects.requireNonNull(answers.get(lookup(spec))));
                     if (deployed.filter(service -> sameImage(spec, service)).isEmpty()) {
                         StackCheck.within("service " + spec.getAnnotations().getName(), pinned::present);
                     }

@@ -88,7 +88,7 @@ public final class Clients {
         try {
             return ApiCertificates.readKey(request.getPublicKey().toByteArray());
         } catch (PkiFailure e) {
-            throw ControlFailure.invalid(e.getMessage());
+            throw ControlFailure.invalid(String.valueOf(e.getMessage()));
         }
     }
 
@@ -107,7 +107,7 @@ public final class Clients {
         try {
             return signing.get();
         } catch (TrustFailure e) {
-            throw ControlFailure.precondition(e.getMessage());
+            throw ControlFailure.precondition(String.valueOf(e.getMessage()));
         }
     }
 
