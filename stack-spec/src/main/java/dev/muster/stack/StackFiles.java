@@ -91,8 +91,7 @@ public record StackFiles(
         if (interpolate) {
             merged.map(stack -> stack.without("name"))
                     .flatMap(stack -> Interpolation.readsAsTemplate(stack, options.dialect()))
-                    .ifPresent(text -> context
-                            .warnings()
+                    .ifPresent(text -> context.warnings()
                             .add(text.at() + ": the output has a single $ here, and a deployment of it would fill in"
                                     + " a variable: write $$ there, or use --skip-interpolation"));
             // Drop the conversion's warnings: keys that a deployment ignores are still in the printed text.
@@ -117,8 +116,7 @@ public record StackFiles(
     private void checkEncoding(LoadContext context) {
         for (String name : new TreeSet<>(context.variables().names())) {
             if (!StandardCharsets.UTF_8.newEncoder().canEncode(environment.getOrDefault(name, ""))) {
-                context
-                        .problems()
+                context.problems()
                         .add(
                                 Position.start(sources.getFirst().name()),
                                 "the variable " + name + " is not valid UTF-8",
@@ -134,9 +132,7 @@ public record StackFiles(
         if (!options.envFiles().isEmpty()) {
             return context.in(directory, own.with(options.envFiles(), context));
         }
-        return options.dialect() == Dialect.COMPOSE
-                ? context.in(directory, own.beside(directory, context))
-                : context;
+        return options.dialect() == Dialect.COMPOSE ? context.in(directory, own.beside(directory, context)) : context;
     }
 
     private Optional<Value.Mapping> load(LoadContext context, boolean interpolate) {
@@ -161,8 +157,7 @@ public record StackFiles(
             Variables other = Variables.of(environment).with(List.of(path), files, new Problems(), new Problems());
             other.used(context.variables().names());
             if (!other.ofFiles().isEmpty()) {
-                context
-                        .warnings()
+                context.warnings()
                         .add(path + " sets " + String.join(", ", other.ofFiles())
                                 + ", but stack files do not use it: load it first with `set -a; . " + path
                                 + "; set +a`");

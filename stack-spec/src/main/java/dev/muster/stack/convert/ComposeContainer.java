@@ -60,9 +60,7 @@ final class ComposeContainer {
     }
 
     private void ignore(Value.Scalar written, String key, String hint) {
-        context
-                .warnings()
-                .add(written.at() + ": " + key + ": " + written.text() + " has no effect (" + hint + ")");
+        context.warnings().add(written.at() + ": " + key + ": " + written.text() + " has no effect (" + hint + ")");
     }
 
     private void security(String service, Value.Scalar written, ContainerSpec.Builder container) {
@@ -96,8 +94,7 @@ final class ComposeContainer {
     private void profile(String service, Value.Scalar written, String path, Privileges.Builder privileges) {
         String file = context.absolute(path);
         try {
-            privileges.setSeccompProfile(
-                    ByteString.copyFrom(context.files().read(file, MAX_PROFILE_BYTES)));
+            privileges.setSeccompProfile(ByteString.copyFrom(context.files().read(file, MAX_PROFILE_BYTES)));
         } catch (IOException failure) {
             context.problems().add(written.at(), "service " + service + ": " + LoadContext.reason(file, failure));
         }
@@ -117,8 +114,7 @@ final class ComposeContainer {
                             .setSizeBytes(ByteSize.parse(size.text()))
                             .setMode(01777)));
         } catch (SyntaxFailure failure) {
-            context
-                    .problems()
+            context.problems()
                     .add(size.at(), "service " + service + ": shm_size: " + failure.getMessage(), "such as 256m");
         }
     }

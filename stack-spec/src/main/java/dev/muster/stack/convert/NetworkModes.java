@@ -45,8 +45,7 @@ final class NetworkModes {
             var ports = spec.getEndpoint().getPortsList();
             var kept = ports.stream().filter(port -> host && isOfHost(port)).toList();
             if (kept.size() < ports.size()) {
-                context
-                        .warnings()
+                context.warnings()
                         .add(service.keyAt("ports") + ": " + what + " publishes no ports"
                                 + (host ? ": the service listens on its node by itself" : ""));
                 spec.getEndpointBuilder().clearPorts().addAllPorts(kept);

@@ -125,8 +125,7 @@ final class ObjectConverter {
             return ByteString.copyFromUtf8(entry.text("content"));
         }
         if (variable.isPresent()) {
-            Optional<String> value =
-                    context.variables().named(variable.get().text());
+            Optional<String> value = context.variables().named(variable.get().text());
             if (value.isEmpty()) {
                 String message =
                         kind + " " + name + ": the variable " + variable.get().text() + " is not set";

@@ -46,8 +46,7 @@ final class ComposeKeys {
                     .orElse(network);
         });
         if (!bridges.isEmpty()) {
-            context
-                    .warnings()
+            context.warnings()
                     .add("driver: bridge makes an overlay network here, since services run on several nodes: "
                             + String.join(", ", bridges));
         }

@@ -100,15 +100,13 @@ final class EnvironmentLoader {
 
     private void add(EnvLines.Variable variable, boolean raw, Map<String, Value.Field> variables) {
         Position at = variable.at();
-        variable.value()
-                .or(() -> context.variables().named(variable.name()))
-                .ifPresent(value -> {
-                    var field = new Value.Field(at, Value.Scalar.of(at, value));
-                    if (raw) {
-                        put(variables, variable.name(), field);
-                    } else {
-                        variables.put(variable.name(), field);
-                    }
-                });
+        variable.value().or(() -> context.variables().named(variable.name())).ifPresent(value -> {
+            var field = new Value.Field(at, Value.Scalar.of(at, value));
+            if (raw) {
+                put(variables, variable.name(), field);
+            } else {
+                variables.put(variable.name(), field);
+            }
+        });
     }
 }

@@ -73,8 +73,7 @@ final class Extension {
         if (!path.isEmpty()) {
             base = withAbsoluteEnvFiles(base, other.get().context());
         }
-        return FileMerge.extend(
-                cleared(file, name, base), own, file.context().warnings());
+        return FileMerge.extend(cleared(file, name, base), own, file.context().warnings());
     }
 
     private static Value.Mapping services(Loaded file) {

@@ -73,8 +73,8 @@ final class FileLoader {
         if (!interpolate) {
             return document;
         }
-        var interpolation = new Interpolation(
-                context.variables().all(), context.dialect(), context.problems(), noticed);
+        var interpolation =
+                new Interpolation(context.variables().all(), context.dialect(), context.problems(), noticed);
         Value result = interpolation.apply(document);
         context.variables().used(interpolation.names());
         if (interpolation.missesAny()) {

@@ -78,8 +78,7 @@ final class Inclusion {
     private static Variables variables(Value.Mapping entry, String directory, LoadContext context) {
         Optional<Value> named = entry.find("env_file");
         return named.isPresent()
-                ? context
-                        .variables()
+                ? context.variables()
                         .with(
                                 Forms.list(named.get())
                                         .texts()
@@ -89,8 +88,7 @@ final class Inclusion {
                 : context.variables().beside(directory, context);
     }
 
-    private static Value.Mapping add(
-            Value.Mapping included, Value.Mapping document, Position at, LoadContext context) {
+    private static Value.Mapping add(Value.Mapping included, Value.Mapping document, Position at, LoadContext context) {
         Value.Mapping result = document;
         for (String section : SECTIONS) {
             Map<String, Value.Field> entries = new LinkedHashMap<>(
@@ -100,8 +98,7 @@ final class Inclusion {
                         Value.Field own = entries.putIfAbsent(name, withoutEnvFiles(other));
                         if (own != null
                                 && !own.value().bare().equals(other.value().bare())) {
-                            context
-                                    .problems()
+                            context.problems()
                                     .add(
                                             own.key(),
                                             section + "." + name + " is also in an included file: " + other.key(),

@@ -48,8 +48,7 @@ final class SectionLoader {
             return result;
         }
         if (!oldName.isEmpty()) {
-            context
-                    .warnings()
+            context.warnings()
                     .add(kind + " " + name + ": " + kind + ".external.name is deprecated in favor of " + kind
                             + ".name");
         }
@@ -59,8 +58,7 @@ final class SectionLoader {
     private void refuseMore(String name, Value.Mapping volume) {
         for (String key : NOT_OF_EXTERNAL_VOLUMES) {
             if (volume.find(key).isPresent()) {
-                context
-                        .problems()
+                context.problems()
                         .add(
                                 volume.keyAt(key),
                                 "conflicting parameters \"external\" and \"" + key + "\" specified for volume \"" + name
@@ -78,14 +76,11 @@ final class SectionLoader {
             context.problems().add(entry.keyAt(said.getFirst()), both);
         } else if (said.isEmpty() && !entry.flag("external")) {
             String hint = kind.equals("secret") ? "expected file, driver or external" : "expected file or external";
-            context
-                    .problems()
-                    .add(entry.at(), kind + " " + name + ": nothing says where its content comes from", hint);
+            context.problems().add(entry.at(), kind + " " + name + ": nothing says where its content comes from", hint);
         }
         if (entry.flag("external")) {
             return entry;
         }
-        return entry.change(
-                "file", path -> Value.Scalar.of(path.at(), context.absolute(((Value.Scalar) path).text())));
+        return entry.change("file", path -> Value.Scalar.of(path.at(), context.absolute(((Value.Scalar) path).text())));
     }
 }

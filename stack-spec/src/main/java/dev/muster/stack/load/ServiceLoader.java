@@ -199,9 +199,7 @@ final class ServiceLoader {
                 ExtraHost host = ExtraHost.parse(text);
                 return Stream.of(Value.Scalar.of(item.at(), host.name() + ":" + host.address()));
             } catch (SyntaxFailure _) {
-                context
-                        .warnings()
-                        .add(item.at() + ": ignoring extra host \"" + text + "\": expected NAME:ADDRESS");
+                context.warnings().add(item.at() + ": ignoring extra host \"" + text + "\": expected NAME:ADDRESS");
                 return Stream.empty();
             }
         });

@@ -48,8 +48,7 @@ public final class StackLoader {
 
     private Set<String> wanted(Set<String> profiles) {
         return profiles.isEmpty()
-                ? context
-                        .variables()
+                ? context.variables()
                         .named("COMPOSE_PROFILES")
                         .map(Profiles::split)
                         .orElse(Set.of())
@@ -88,11 +87,10 @@ public final class StackLoader {
     }
 
     private boolean isOtherVersion(Value.Mapping earlier, Value.Mapping later) {
-        boolean other = context.dialect() == Dialect.SWARM
-                && !earlier.text("version").equals(later.text("version"));
+        boolean other =
+                context.dialect() == Dialect.SWARM && !earlier.text("version").equals(later.text("version"));
         if (other) {
-            context
-                    .problems()
+            context.problems()
                     .add(
                             later.keyAt("version"),
                             "version mismatched between two composefiles : " + earlier.text("version") + " and "

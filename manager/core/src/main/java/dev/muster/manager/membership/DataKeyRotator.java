@@ -135,7 +135,8 @@ public final class DataKeyRotator {
                     || !DataKeyPlan.ids(group.members()).equals(next.members())) {
                 return false;
             }
-            changes.update(DataKeyPlan.activated(state, cluster, next.key().getId(), next.rotationRequest(), next.members()));
+            changes.update(
+                    DataKeyPlan.activated(state, cluster, next.key().getId(), next.rotationRequest(), next.members()));
             return true;
         });
     }

@@ -83,7 +83,8 @@ final class SpreadTree {
     }
 
     private Leaf leaf(Candidate candidate) {
-        return leaves.computeIfAbsent(candidate.node().getId(), _ -> new Leaf(candidate, candidate.activeOf(serviceId)));
+        return leaves.computeIfAbsent(
+                candidate.node().getId(), _ -> new Leaf(candidate, candidate.activeOf(serviceId)));
     }
 
     /** A node in the tree. */

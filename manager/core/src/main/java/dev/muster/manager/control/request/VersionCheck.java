@@ -10,6 +10,8 @@ public final class VersionCheck {
     private VersionCheck() {}
 
     /**
+     * Refuses a request whose client has not seen the current spec.
+     *
      * @param read the version that the request is based on
      * @param specChangedAfter the version that the last change of the spec was based on; a client that read this
      *     version or an earlier one has not seen the change

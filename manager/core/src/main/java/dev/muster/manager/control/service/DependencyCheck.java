@@ -35,7 +35,7 @@ public record DependencyCheck(Function<String, Optional<ServiceSpec>> services) 
         return new DependencyCheck(name -> Optional.ofNullable(byName.get(Names.key(name))));
     }
 
-    /** @param stored the current spec; empty if the service is new */
+    /** Refuses invalid dependencies. {@code stored} is the current spec, or empty if the service is new. */
     public void require(ServiceSpec spec, Optional<ServiceSpec> stored) {
         var before = stored.orElse(ServiceSpec.getDefaultInstance()).getDependenciesList();
         if (spec.getDependenciesList().equals(before)) {

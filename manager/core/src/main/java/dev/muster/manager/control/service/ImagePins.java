@@ -17,6 +17,8 @@ public final class ImagePins {
     private static final String ID_LABEL = "muster.image-id";
 
     /**
+     * A spec with its image pinned, or the reason why it is not.
+     *
      * @param warning for the user, if the image could not be pinned
      * @param missing whether the reason is that the registry does not have the image
      */

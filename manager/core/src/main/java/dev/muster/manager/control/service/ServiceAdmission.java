@@ -33,6 +33,8 @@ public record ServiceAdmission(
     }
 
     /**
+     * Refuses a spec that the cluster cannot run.
+     *
      * @param spec with its references filled in
      * @param stored the current service; empty if it is new
      */
