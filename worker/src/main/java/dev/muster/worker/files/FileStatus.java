@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param id the same for all names of one file
  */
 public record FileStatus(int mode, int uid, int gid, long size, Instant modified, long device, Object id, int names) {
-    private static final String WANTED = "unix:mode,uid,gid,size,lastModifiedTime,rdev,fileKey,nlink";
+    private static final String ATTRIBUTES = "unix:mode,uid,gid,size,lastModifiedTime,rdev,fileKey,nlink";
     private static final int TYPE = 0170000;
     private static final int PERMISSIONS = 07777;
 
@@ -40,7 +40,7 @@ public record FileStatus(int mode, int uid, int gid, long size, Instant modified
     /** Empty if there is no such file. */
     static Optional<FileStatus> of(Path path) throws IOException {
         try {
-            return Optional.of(of(Files.readAttributes(path, WANTED, LinkOption.NOFOLLOW_LINKS)));
+            return Optional.of(of(Files.readAttributes(path, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }

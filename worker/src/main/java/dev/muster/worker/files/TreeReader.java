@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class TreeReader {
     /** The limit for tracked files with hard links. Further ones are written once for each name. */
-    private static final int MAX_NAMED = 100_000;
+    private static final int MAX_HARD_LINKS = 100_000;
 
     private final TarWriter out;
     private final Set<Path> mounted;
@@ -106,21 +106,21 @@ public final class TreeReader {
             if (held == null || !Files.isRegularFile(held.path())) {
                 return;
             }
-            try (var content = new Steady(Files.newInputStream(held.path()))) {
+            try (var content = new ZeroPadded(Files.newInputStream(held.path()))) {
                 var whole = status.entry(entry, FileType.FILE, "");
                 out.add(empty ? whole.sized(0) : whole, content);
             }
-            if (status.names() > 1 && named.size() < MAX_NAMED) {
+            if (status.names() > 1 && named.size() < MAX_HARD_LINKS) {
                 named.put(status.id(), entry);
             }
         }
     }
 
     /** Pads a file that shrinks during reading with zeros, because its length is already in the archive. */
-    private static final class Steady extends InputStream {
+    private static final class ZeroPadded extends InputStream {
         private final InputStream file;
 
-        Steady(InputStream file) {
+        ZeroPadded(InputStream file) {
             this.file = file;
         }
 

@@ -64,7 +64,7 @@ public final class TreeWriter {
             make(entry, path, content);
             own(entry, path);
             if (entry.type() != FileType.SYMBOLIC_LINK && entry.type() != FileType.HARD_LINK) {
-                dress(entry, parent, last);
+                setModeAndTime(entry, parent, last);
             }
         }
     }
@@ -135,10 +135,10 @@ public final class TreeWriter {
         var command = new java.util.ArrayList<>(List.of("mknod", path.toString(), type));
         command.addAll(numbers);
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var said = new String(process.getInputStream().readNBytes(1000), java.nio.charset.StandardCharsets.UTF_8);
+        var output = new String(process.getInputStream().readNBytes(1000), java.nio.charset.StandardCharsets.UTF_8);
         try {
             if (process.waitFor() != 0) {
-                throw new IOException(said.strip());
+                throw new IOException(output.strip());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -154,7 +154,7 @@ public final class TreeWriter {
     }
 
     /** Sets mode and time. Call it after setting the owner, because a change of owner clears special permissions. */
-    private static void dress(TarEntry entry, HeldPath parent, String name) throws IOException {
+    private static void setModeAndTime(TarEntry entry, HeldPath parent, String name) throws IOException {
         try (var made = parent.child(name).orElse(null)) {
             if (made != null) {
                 Files.setAttribute(made.path(), "unix:mode", entry.mode());

@@ -51,7 +51,7 @@ record ArchivedImage(List<String> names, Document top, Map<String, byte[]> made,
             }
 
             @Override
-            public void bring(Descriptor layer, String lease, PullProgress progress)
+            public void fetch(Descriptor layer, String lease, PullProgress progress)
                     throws IOException, InterruptedException {
                 copy(archive, store, layer, lease, progress);
             }

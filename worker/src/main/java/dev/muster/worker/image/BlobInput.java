@@ -12,7 +12,7 @@ import java.io.InputStream;
  */
 final class BlobInput extends InputStream {
 
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
 
     private final ContainerdClient client;
     private final String digest;
@@ -51,7 +51,7 @@ final class BlobInput extends InputStream {
     }
 
     private void fetch() throws IOException {
-        int wanted = (int) Math.min(PIECE_BYTES, size - next);
+        int wanted = (int) Math.min(BUFFER_BYTES, size - next);
         byte[] fetched = new byte[wanted];
         int filled = 0;
         try {

@@ -28,7 +28,7 @@ final class ImageFileSystems {
     /** In the format of timeout(1). */
     private static final String COPY_LIMIT = "30m";
 
-    private static final int WORDS_LIMIT_BYTES = 4 << 10;
+    private static final int MAX_MESSAGE_BYTES = 4 << 10;
     private static final String LAYERS = "lowerdir=";
 
     private static final String KEY_PREFIX = "muster-copy-";
@@ -143,7 +143,7 @@ final class ImageFileSystems {
                 .start();
         String words;
         try (InputStream output = cp.getInputStream()) {
-            words = new String(output.readNBytes(WORDS_LIMIT_BYTES), StandardCharsets.UTF_8);
+            words = new String(output.readNBytes(MAX_MESSAGE_BYTES), StandardCharsets.UTF_8);
         }
         try {
             if (cp.waitFor() != 0) {

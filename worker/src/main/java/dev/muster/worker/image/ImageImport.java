@@ -124,7 +124,7 @@ final class ImageImport {
         }
 
         @Override
-        public void bring(Descriptor layer, String lease, PullProgress progress)
+        public void fetch(Descriptor layer, String lease, PullProgress progress)
                 throws IOException, InterruptedException {
             try (ContentStore.Writer writer = store.open(layer.digest(), layer.size(), lease);
                     InputStream content = Files.newInputStream(file)) {

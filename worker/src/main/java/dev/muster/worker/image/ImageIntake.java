@@ -44,7 +44,7 @@ final class ImageIntake {
         IndexSearch.Source<InterruptedException> documents();
 
         /** Copies the blob of a layer into containerd's store. */
-        void bring(Descriptor layer, String lease, PullProgress progress) throws IOException, InterruptedException;
+        void fetch(Descriptor layer, String lease, PullProgress progress) throws IOException, InterruptedException;
     }
 
     /**
@@ -138,7 +138,7 @@ final class ImageIntake {
             downloads.acquire();
             progress.downloads(1);
             try {
-                source.bring(layer, lease, progress);
+                source.fetch(layer, lease, progress);
             } finally {
                 progress.downloads(-1);
                 downloads.release();

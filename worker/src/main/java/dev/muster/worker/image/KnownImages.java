@@ -21,7 +21,7 @@ final class KnownImages {
     private static final Duration TOUCH_INTERVAL = Duration.ofMinutes(10);
 
     /** How long an image that was seen is assumed to be present. If it is gone, creating the container fails. */
-    private static final Duration SIGHT = Duration.ofSeconds(1);
+    private static final Duration PRESENCE_TTL = Duration.ofSeconds(1);
 
     private final SequencedMap<String, ImageHandle> byName = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<String, Instant> touched = new HashMap<>();
@@ -66,6 +66,6 @@ final class KnownImages {
 
     synchronized boolean seenLately(String digest, Instant now) {
         Instant last = seen.get(digest);
-        return last != null && !now.isBefore(last) && now.isBefore(last.plus(SIGHT));
+        return last != null && !now.isBefore(last) && now.isBefore(last.plus(PRESENCE_TTL));
     }
 }

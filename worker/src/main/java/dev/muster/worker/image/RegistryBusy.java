@@ -14,23 +14,23 @@ import java.util.Optional;
 final class RegistryBusy extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final transient Optional<Duration> wish;
+    private final transient Optional<Duration> retryAfter;
 
-    /** @param wish the length of the pause, if the registry gave one */
-    RegistryBusy(String reason, Optional<Duration> wish) {
+    /** @param retryAfter the length of the pause, if the registry gave one */
+    RegistryBusy(String reason, Optional<Duration> retryAfter) {
         super(reason);
-        this.wish = wish;
+        this.retryAfter = retryAfter;
     }
 
-    Optional<Duration> wish() {
-        return wish;
+    Optional<Duration> retryAfter() {
+        return retryAfter;
     }
 
     /** Throws if the response asks for a pause. */
     static void check(HttpResponse<InputStream> response) throws RegistryBusy {
-        Optional<Duration> wish = retryAfter(response.headers());
-        if (response.statusCode() == 429 || (response.statusCode() == 503 && wish.isPresent())) {
-            throw new RegistryBusy("too many requests (" + RegistryRefusal.reason(response) + ")", wish);
+        Optional<Duration> retryAfter = retryAfter(response.headers());
+        if (response.statusCode() == 429 || (response.statusCode() == 503 && retryAfter.isPresent())) {
+            throw new RegistryBusy("too many requests (" + RegistryRefusal.reason(response) + ")", retryAfter);
         }
     }
 

@@ -30,10 +30,10 @@ public final class RegistryClient implements AutoCloseable {
     private final RegistryPauses pauses;
     private final LongSupplier nanos;
     private final LongConsumer waitNanos;
-    private final SequencedMap<Connecting, HttpDialer> clients = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<ClientKey, HttpDialer> clients = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The settings that requests must have in common to share an HTTP client. */
-    private record Connecting(TlsSettings tls, Duration atMost) {}
+    private record ClientKey(TlsSettings tls, Duration timeout) {}
 
     /**
      * Creates a client that uses the proxies that the settings name.
@@ -85,8 +85,8 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     private synchronized HttpDialer http(RegistryEndpoint endpoint) {
-        Connecting connecting =
-                new Connecting(endpoint.tls(), endpoint.connectLimit().orElse(CONNECT_LIMIT));
+        ClientKey connecting =
+                new ClientKey(endpoint.tls(), endpoint.connectLimit().orElse(CONNECT_LIMIT));
         HttpDialer known = clients.get(connecting);
         if (known != null) {
             return known;
@@ -97,7 +97,7 @@ public final class RegistryClient implements AutoCloseable {
                 CipherOrder.fastestFirst(List.of(tls.getDefaultSSLParameters().getCipherSuites()));
         // Without the variables, the JVM's own settings count.
         ProxySelector selector = proxies.isPresent() ? proxies.get() : ProxySelector.getDefault();
-        HttpDialer client = new HttpDialer(tls, ciphers, connecting.atMost(), selector);
+        HttpDialer client = new HttpDialer(tls, ciphers, connecting.timeout(), selector);
         clients.put(connecting, client);
         if (clients.size() > CLIENT_LIMIT) {
             clients.pollFirstEntry().getValue().close();

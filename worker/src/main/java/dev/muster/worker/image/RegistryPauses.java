@@ -51,8 +51,8 @@ final class RegistryPauses {
             grown = before.length();
         }
         Duration own = grown.compareTo(LAST) > 0 ? LAST : grown;
-        Duration wished = refusal.wish().orElse(Duration.ZERO);
-        Duration length = wished.compareTo(own) > 0 ? wished : own;
+        Duration requested = refusal.retryAfter().orElse(Duration.ZERO);
+        Duration length = requested.compareTo(own) > 0 ? requested : own;
         length = length.compareTo(LIMIT) > 0 ? LIMIT : length;
         Pause pause = new Pause(String.valueOf(refusal.getMessage()), length, nanos.getAsLong() + length.toNanos());
         pauses.put(who, pause);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class RegistryRefusal extends IOException {
     private static final long serialVersionUID = 1;
     private static final int MAX_BODY_BYTES = 64 << 10;
-    private static final Set<Integer> PASSING = Set.of(408, 500, 502, 503, 504);
+    private static final Set<Integer> TEMPORARY_STATUSES = Set.of(408, 500, 502, 503, 504);
 
     private final int status;
 
@@ -28,7 +28,7 @@ final class RegistryRefusal extends IOException {
 
     /** Whether the same request may succeed a moment later. */
     boolean passing() {
-        return PASSING.contains(status);
+        return TEMPORARY_STATUSES.contains(status);
     }
 
     /** The message in an error body, in the form of registries, of Docker Hub or of OAuth. Closes the body. */

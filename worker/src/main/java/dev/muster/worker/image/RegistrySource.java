@@ -10,7 +10,7 @@ record RegistrySource(ContentStore store, RegistryRepository registry) implement
     }
 
     @Override
-    public void bring(Descriptor layer, String lease, PullProgress progress) throws InterruptedException {
+    public void fetch(Descriptor layer, String lease, PullProgress progress) throws InterruptedException {
         new LayerDownload(store, registry, layer, lease, progress).run();
     }
 }

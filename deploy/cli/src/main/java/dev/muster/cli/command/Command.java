@@ -8,8 +8,8 @@ import java.util.function.Supplier;
  * One command. Its flags are built only when it is used, because all commands together have hundreds.
  *
  * @param usage the text after the command's name in its usage line
- * @param least the minimum number of arguments
- * @param most the maximum number of arguments; {@link #ANY} if there is no limit
+ * @param minOperands the minimum number of arguments
+ * @param maxOperands the maximum number of arguments; {@link #ANY} if there is no limit
  * @param interspersed whether flags may come after arguments
  * @param exitCodes the exit codes and their meanings, for help
  */
@@ -18,8 +18,8 @@ public record Command(
         List<String> aliases,
         String usage,
         String summary,
-        int least,
-        int most,
+        int minOperands,
+        int maxOperands,
         boolean interspersed,
         Supplier<Flags> flags,
         ExitCodes exitCodes,
@@ -38,7 +38,8 @@ public record Command(
     }
 
     public Command alias(String... names) {
-        return new Command(name, List.of(names), usage, summary, least, most, interspersed, flags, exitCodes, action);
+        return new Command(
+                name, List.of(names), usage, summary, minOperands, maxOperands, interspersed, flags, exitCodes, action);
     }
 
     public Command arguments(int fewest, int greatest) {
@@ -47,11 +48,11 @@ public record Command(
 
     /** Words after the first argument are not parsed as flags: they are the command line of another program. */
     public Command flagsFirst() {
-        return new Command(name, aliases, usage, summary, least, most, false, flags, exitCodes, action);
+        return new Command(name, aliases, usage, summary, minOperands, maxOperands, false, flags, exitCodes, action);
     }
 
     public Command exits(ExitCodes codes) {
-        return new Command(name, aliases, usage, summary, least, most, interspersed, flags, codes, action);
+        return new Command(name, aliases, usage, summary, minOperands, maxOperands, interspersed, flags, codes, action);
     }
 
     public boolean isCalled(String word) {

@@ -194,20 +194,20 @@ public final class CommandTree {
     }
 
     private static void checkNumber(Command command, String path, int number) {
-        if (number >= command.least() && number <= command.most()) {
+        if (number >= command.minOperands() && number <= command.maxOperands()) {
             return;
         }
         String what;
-        if (command.most() == 0) {
+        if (command.maxOperands() == 0) {
             what = "accepts no arguments";
-        } else if (command.least() == command.most()) {
-            what = "requires " + plural(command.least());
-        } else if (command.most() == Command.ANY) {
-            what = "requires at least " + plural(command.least());
-        } else if (command.least() == 0) {
-            what = "requires at most " + plural(command.most());
+        } else if (command.minOperands() == command.maxOperands()) {
+            what = "requires " + plural(command.minOperands());
+        } else if (command.maxOperands() == Command.ANY) {
+            what = "requires at least " + plural(command.minOperands());
+        } else if (command.minOperands() == 0) {
+            what = "requires at most " + plural(command.maxOperands());
         } else {
-            what = "requires at least " + command.least() + " and at most " + plural(command.most());
+            what = "requires at least " + command.minOperands() + " and at most " + plural(command.maxOperands());
         }
         throw new UsageFailure("muster: '" + path + "' " + what, UsageFailure.ARGUMENTS);
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * detaches. An instance is used once.
  */
 final class Attachment {
-    private static final int PIECE_BYTES = 32 << 10;
+    private static final int BUFFER_BYTES = 32 << 10;
 
     private final Invocation invocation;
     private final String id;
@@ -117,7 +117,7 @@ final class Attachment {
     }
 
     private void passOn(DockerStreams.Attached attached) {
-        var piece = new byte[PIECE_BYTES];
+        var piece = new byte[BUFFER_BYTES];
         var in = invocation.console().in();
         try {
             for (int n = in.read(piece); n >= 0; n = in.read(piece)) {

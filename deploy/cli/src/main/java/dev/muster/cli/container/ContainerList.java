@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /** {@code ps}: the containers of the daemon's node. */
 final class ContainerList {
     private static final int SHORT_COMMAND = 20;
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss Z 'UTC'").withZone(ZoneOffset.UTC);
 
     private static final String[] COLUMNS = {
@@ -119,7 +119,7 @@ final class ContainerList {
                         "ID", id(container, whole),
                         "Image", whole ? image : Words.image(image),
                         "Command", "\"" + (whole ? command : shortened(command)) + "\"",
-                        "CreatedAt", STAMP.format(made),
+                        "CreatedAt", TIME_FORMAT.format(made),
                         "RunningFor", RoughDuration.words(Duration.between(made, now)) + " ago",
                         "Status", container.at("Status").text(),
                         "State", container.at("State").text(),

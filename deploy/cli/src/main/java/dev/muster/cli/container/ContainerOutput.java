@@ -8,7 +8,7 @@ import java.io.InputStream;
 
 /** {@code logs}: prints a container's output, each part on the stream that it was written to. */
 final class ContainerOutput {
-    private static final int PIECE_BYTES = 32 << 10;
+    private static final int BUFFER_BYTES = 32 << 10;
 
     private ContainerOutput() {}
 
@@ -45,16 +45,16 @@ final class ContainerOutput {
         return Boolean.TRUE.equals(JsonFields.parse(json).at("Config", "Tty").value());
     }
 
-    static void print(Invocation invocation, InputStream said, boolean terminal) throws IOException {
+    static void print(Invocation invocation, InputStream output, boolean terminal) throws IOException {
         var out = invocation.console().out();
         if (terminal) {
-            var piece = new byte[PIECE_BYTES];
-            for (int n = said.read(piece); n >= 0; n = said.read(piece)) {
+            var piece = new byte[BUFFER_BYTES];
+            for (int n = output.read(piece); n >= 0; n = output.read(piece)) {
                 out.write(piece, 0, n);
                 out.flush();
             }
             return;
         }
-        OutputFrames.split(said, out, invocation.console().err());
+        OutputFrames.split(output, out, invocation.console().err());
     }
 }

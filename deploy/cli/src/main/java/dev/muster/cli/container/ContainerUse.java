@@ -49,9 +49,9 @@ final class ContainerUse {
 
     static int run(Invocation invocation) {
         var format = ClientSettings.format(invocation, "statsFormat");
-        var before = look(invocation);
+        var before = sample(invocation);
         while (pause()) {
-            var now = look(invocation);
+            var now = sample(invocation);
             var last = before;
             var rows = now.entrySet().stream()
                     .map(one -> row(one.getValue(), last.get(one.getKey()), invocation.is("no-trunc")))
@@ -82,7 +82,7 @@ final class ContainerUse {
      * The statistics of the named containers, or of all. A container that disappears meanwhile is left out, unless the
      * user named it.
      */
-    private static Map<String, JsonFields> look(Invocation invocation) {
+    private static Map<String, JsonFields> sample(Invocation invocation) {
         List<String> named = invocation.arguments().rest();
         var wanted = named;
         if (named.isEmpty()) {

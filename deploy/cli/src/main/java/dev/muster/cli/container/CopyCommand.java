@@ -44,15 +44,15 @@ final class CopyCommand {
     }
 
     /** A path in a container. */
-    private record Inside(String container, String path) {
+    private record ContainerPath(String container, String path) {
         /**
          * Parses CONTAINER:PATH; empty for a local path. A local path with a colon must begin with a slash or a dot.
          */
-        static Optional<Inside> of(String word) {
+        static Optional<ContainerPath> of(String word) {
             int colon = word.indexOf(':');
             return colon < 1 || word.startsWith("/") || word.startsWith(".")
                     ? Optional.empty()
-                    : Optional.of(new Inside(word.substring(0, colon), word.substring(colon + 1)));
+                    : Optional.of(new ContainerPath(word.substring(0, colon), word.substring(colon + 1)));
         }
 
         Route archive() {
@@ -63,17 +63,17 @@ final class CopyCommand {
             return LocalFiles.lastPart(path);
         }
 
-        Inside parent() {
+        ContainerPath parent() {
             int slash = path.lastIndexOf('/');
-            return new Inside(container, slash <= 0 ? "/" : path.substring(0, slash));
+            return new ContainerPath(container, slash <= 0 ? "/" : path.substring(0, slash));
         }
     }
 
     private int run() {
         var source = invocation.arguments().rest().getFirst();
         var destination = invocation.arguments().rest().getLast();
-        var from = Inside.of(source);
-        var to = Inside.of(destination);
+        var from = ContainerPath.of(source);
+        var to = ContainerPath.of(destination);
         if (from.isPresent() == to.isPresent()) {
             throw new CommandFailure(
                     from.isPresent()
@@ -91,7 +91,7 @@ final class CopyCommand {
         return 0;
     }
 
-    private Optional<JsonFields> status(Inside file) {
+    private Optional<JsonFields> status(ContainerPath file) {
         try {
             var status = invocation.daemon().streams().head(file.archive().toString(), "x-docker-container-path-stat");
             return Optional.of(
@@ -108,15 +108,15 @@ final class CopyCommand {
         return (status.at("mode").number() & DIRECTORY) != 0;
     }
 
-    private Inside followed(Inside file) {
+    private ContainerPath followed(ContainerPath file) {
         return status(file)
                 .map(status -> status.at("linkTarget").text())
                 .filter(target -> !target.isEmpty())
-                .map(target -> new Inside(file.container(), target))
+                .map(target -> new ContainerPath(file.container(), target))
                 .orElse(file);
     }
 
-    private long read(Inside asked, String destination) throws IOException {
+    private long read(ContainerPath asked, String destination) throws IOException {
         var source = invocation.is("follow-link") ? followed(asked) : asked;
         if (destination.equals(STREAM)) {
             invocation
@@ -142,7 +142,7 @@ final class CopyCommand {
         return files.bytes();
     }
 
-    private long write(String source, Inside destination) throws IOException {
+    private long write(String source, ContainerPath destination) throws IOException {
         var found = status(followed(destination));
         boolean into = found.filter(CopyCommand::isDirectory).isPresent();
         var directory = into ? destination : destination.parent();

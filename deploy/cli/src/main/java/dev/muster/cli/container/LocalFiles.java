@@ -22,7 +22,7 @@ import java.util.Map;
  * or link in it may lead out of the target directory. An instance is used once.
  */
 final class LocalFiles {
-    private static final LinkOption SAME = LinkOption.NOFOLLOW_LINKS;
+    private static final LinkOption NOFOLLOW = LinkOption.NOFOLLOW_LINKS;
     private static final int TYPE = 0170000;
     private static final int PERMISSIONS = 07777;
 
@@ -54,7 +54,7 @@ final class LocalFiles {
     }
 
     private void add(Path file, String name, TarWriter writer) throws IOException {
-        Map<String, Object> status = Files.readAttributes(file, "unix:mode,uid,gid,size,lastModifiedTime", SAME);
+        Map<String, Object> status = Files.readAttributes(file, "unix:mode,uid,gid,size,lastModifiedTime", NOFOLLOW);
         int mode = (int) requireNonNull(status.get("mode"));
         var type = switch (mode & TYPE) {
             case 0100000 -> FileType.FILE;
@@ -118,7 +118,7 @@ final class LocalFiles {
         var relative = top.relativize(target);
         for (int i = 1; i < relative.getNameCount(); i++) {
             var between = top.resolve(relative.subpath(0, i));
-            if (!Files.isDirectory(between, SAME)) {
+            if (!Files.isDirectory(between, NOFOLLOW)) {
                 throw new IOException("the container has sent a file below " + between + ", which is not a directory");
             }
         }
@@ -126,7 +126,7 @@ final class LocalFiles {
 
     private void write(TarEntry entry, Path target, InputStream content, Path directory, String before, String now)
             throws IOException {
-        boolean isDirectory = Files.isDirectory(target, SAME);
+        boolean isDirectory = Files.isDirectory(target, NOFOLLOW);
         if (entry.type() == FileType.DIRECTORY) {
             if (!isDirectory) {
                 Files.createDirectory(target);

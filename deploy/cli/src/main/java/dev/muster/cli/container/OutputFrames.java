@@ -16,8 +16,8 @@ public final class OutputFrames {
     private OutputFrames() {}
 
     /** Writes each frame as it comes: both streams may go to the same terminal, and lines keep their order. */
-    public static void split(InputStream said, PrintStream out, PrintStream err) throws IOException {
-        var frames = new DataInputStream(said);
+    public static void split(InputStream output, PrintStream out, PrintStream err) throws IOException {
+        var frames = new DataInputStream(output);
         for (int stream = frames.read(); stream >= 0; stream = frames.read()) {
             frames.readFully(new byte[PADDING_BYTES]);
             int length = frames.readInt();

@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /** {@code muster exec}: runs a command in a container on any node. */
 public final class ExecCommand {
-    private static final int PIECE = 32 << 10;
+    private static final int BUFFER_BYTES = 32 << 10;
 
     private final Invocation invocation;
     private final boolean interactive;
@@ -193,7 +193,7 @@ public final class ExecCommand {
 
     private void passOn(Conversation<ExecInput, ExecOutput> command) {
         InputStream in = invocation.console().in();
-        byte[] piece = new byte[PIECE];
+        byte[] piece = new byte[BUFFER_BYTES];
         try {
             for (int number = in.read(piece); number >= 0; number = in.read(piece)) {
                 byte[] typed = terminal ? keys.typed(piece, number) : Arrays.copyOf(piece, number);

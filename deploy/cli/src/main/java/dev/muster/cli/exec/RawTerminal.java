@@ -60,8 +60,8 @@ public final class RawTerminal implements AutoCloseable {
                     .redirectInput(Redirect.INHERIT)
                     .redirectError(Redirect.DISCARD)
                     .start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-            return process.onExit().join().exitValue() == 0 ? Optional.of(said) : Optional.empty();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+            return process.onExit().join().exitValue() == 0 ? Optional.of(output) : Optional.empty();
         } catch (IOException _) {
             return Optional.empty();
         }

@@ -10,7 +10,7 @@ public final class Bytes {
     private static final MathContext DIGITS = new MathContext(4);
 
     private static final String[] DECIMAL_UNITS = {"B", "kB", "MB", "GB", "TB", "PB"};
-    private static final MathContext FEW_DIGITS = new MathContext(3);
+    private static final MathContext THREE_DIGITS = new MathContext(3);
 
     private Bytes() {}
 
@@ -21,7 +21,7 @@ public final class Bytes {
 
     /** A size in decimal units, for disk space. */
     public static String onDisk(long bytes) {
-        return format(bytes, 1000, DECIMAL_UNITS, FEW_DIGITS);
+        return format(bytes, 1000, DECIMAL_UNITS, THREE_DIGITS);
     }
 
     private static String format(long bytes, int step, String[] units, MathContext digits) {

@@ -10,14 +10,14 @@ import java.time.format.DateTimeFormatter;
 /** Formats times in a readable form: as an age in one unit, or as a point in time. */
 public final class RelativeTime {
 
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
     private RelativeTime() {}
 
     /** A point in time as Go prints it: {@code 2026-01-02 15:04:05.5 +0000 UTC}. */
     public static String stamp(Timestamp time) {
-        String whole = STAMP.format(Instant.ofEpochSecond(time.getSeconds()));
+        String whole = TIME_FORMAT.format(Instant.ofEpochSecond(time.getSeconds()));
         String fraction = time.getNanos() == 0
                 ? ""
                 : String.format(".%09d", time.getNanos()).replaceAll("0+$", "");

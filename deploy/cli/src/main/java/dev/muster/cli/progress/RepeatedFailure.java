@@ -32,10 +32,10 @@ final class RepeatedFailure {
     /**
      * How long to wait for a replacement task. It normally appears together with the failure, but managers may be busy.
      */
-    private static final Duration STANDSTILL = Duration.ofSeconds(3);
+    private static final Duration STALL_LIMIT = Duration.ofSeconds(3);
 
     /** The same for a service whose tasks are always replaced: there, only the managers can cause a delay. */
-    private static final Duration LONG_STANDSTILL = Duration.ofSeconds(30);
+    private static final Duration LONG_STALL_LIMIT = Duration.ofSeconds(30);
 
     /** The default time for which running tasks are watched before they count as stable. */
     private static final Duration STABLE = Duration.ofSeconds(5);
@@ -106,7 +106,7 @@ final class RepeatedFailure {
             }
             if (!tried
                     && !ended.isEmpty()
-                    && nanos - since >= standstill(now.service()).toNanos()) {
+                    && nanos - since >= stallLimit(now.service()).toNanos()) {
                 return end(now.service(), last, ", and is not tried again");
             }
         }
@@ -165,10 +165,10 @@ final class RepeatedFailure {
                 .reversed();
     }
 
-    private static Duration standstill(Service service) {
+    private static Duration stallLimit(Service service) {
         var restart = service.getSpec().getTask().getRestart();
         boolean always = restart.getCondition() == RestartPolicy.Condition.ANY && restart.getMaxAttempts() == 0;
-        return always && !isJob(service) ? LONG_STANDSTILL : STANDSTILL;
+        return always && !isJob(service) ? LONG_STALL_LIMIT : STALL_LIMIT;
     }
 
     private static boolean isJob(Service service) {

@@ -58,13 +58,13 @@ final class Screen {
 
     /** Wraps lines as the terminal shows them: a long line takes several rows, so that no reason is cut off. */
     private List<String> rows(List<View.Line> lines) {
-        int most = Math.max(1, console.terminal().columns());
+        int width = Math.max(1, console.terminal().columns());
         List<String> rows = new ArrayList<>();
         for (View.Line line : lines) {
             String text = text(line);
             int from = 0;
             do {
-                int to = Math.min(text.length(), from + most);
+                int to = Math.min(text.length(), from + width);
                 rows.add(text.substring(from, to));
                 from = to;
             } while (from < text.length());

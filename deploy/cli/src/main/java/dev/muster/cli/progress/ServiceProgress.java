@@ -152,26 +152,26 @@ final class ServiceProgress {
      *
      * @param reason gives the final message for a failure
      */
-    static View together(List<ServiceProgress> courses, Function<View.End.Failed, String> reason) {
-        List<View.Line> lines = courses.stream().map(ServiceProgress::line).toList();
-        boolean converged = courses.stream().allMatch(course -> course.last.converged());
+    static View together(List<ServiceProgress> progresses, Function<View.End.Failed, String> reason) {
+        List<View.Line> lines = progresses.stream().map(ServiceProgress::line).toList();
+        boolean converged = progresses.stream().allMatch(progress -> progress.last.converged());
         Map<ServiceProgress, ServiceProgress> blockers = new HashMap<>();
-        courses.forEach(
-                course -> course.blocker(courses, new HashSet<>()).ifPresent(blocker -> blockers.put(course, blocker)));
+        progresses.forEach(progress ->
+                progress.blocker(progresses, new HashSet<>()).ifPresent(blocker -> blockers.put(progress, blocker)));
         if (blockers.values().stream().noneMatch(blocker -> blocker.idle)
-                && !courses.stream().allMatch(course -> course.ended() || blockers.containsKey(course))) {
+                && !progresses.stream().allMatch(progress -> progress.ended() || blockers.containsKey(progress))) {
             return new View(lines, converged, Optional.empty());
         }
         List<String> failed = new ArrayList<>();
-        for (ServiceProgress course : courses) {
-            if (course.last.end().orElse(null) instanceof View.End.Failed end) {
-                failed.add(course.name + ": " + reason.apply(end));
+        for (ServiceProgress progress : progresses) {
+            if (progress.last.end().orElse(null) instanceof View.End.Failed end) {
+                failed.add(progress.name + ": " + reason.apply(end));
             }
         }
-        courses.stream()
+        progresses.stream()
                 .filter(blockers::containsKey)
-                .forEach(course -> failed.add(course.name + ": waits for "
-                        + Objects.requireNonNull(blockers.get(course)).name + ", which has failed"));
+                .forEach(progress -> failed.add(progress.name + ": waits for "
+                        + Objects.requireNonNull(blockers.get(progress)).name + ", which has failed"));
         blockers.values().stream()
                 .map(blocker -> blocker.name)
                 .distinct()
@@ -184,9 +184,9 @@ final class ServiceProgress {
     }
 
     /** The message after a timeout: lists all services that do not run yet. */
-    static String open(Duration waited, Collection<ServiceProgress> courses) {
-        return courses.stream()
-                .filter(course -> !course.done())
+    static String open(Duration waited, Collection<ServiceProgress> progresses) {
+        return progresses.stream()
+                .filter(progress -> !progress.done())
                 .map(ServiceProgress::line)
                 .map(line -> "\n" + line.title() + ": " + line.text())
                 .collect(Collectors.joining(

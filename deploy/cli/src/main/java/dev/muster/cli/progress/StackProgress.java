@@ -71,33 +71,33 @@ public final class StackProgress {
      * @param changed names by id
      * @param unchanged names by id of services that probably run already: they are not watched again if they do
      */
-    public void await(Map<String, String> changed, Map<String, String> unchanged, Optional<Duration> most) {
-        Map<String, ServiceProgress> courses = new LinkedHashMap<>();
-        unchanged.forEach((id, name) -> courses.put(id, new ServiceProgress(name, true)));
-        changed.forEach((id, name) -> courses.put(id, new ServiceProgress(name, false)));
-        if (courses.isEmpty()) {
+    public void await(Map<String, String> changed, Map<String, String> unchanged, Optional<Duration> timeout) {
+        Map<String, ServiceProgress> progresses = new LinkedHashMap<>();
+        unchanged.forEach((id, name) -> progresses.put(id, new ServiceProgress(name, true)));
+        changed.forEach((id, name) -> progresses.put(id, new ServiceProgress(name, false)));
+        if (progresses.isEmpty()) {
             return;
         }
         var lastWords = new LastOutput(invocation);
         long began = invocation.console().nanos().getAsLong();
         try (var _ = new InterruptMessage(invocation, quiet, command, INTERRUPTED)) {
             new Watch(invocation, quiet).until(() -> {
-                look(courses);
-                View view = ServiceProgress.together(List.copyOf(courses.values()), lastWords::message);
+                look(progresses);
+                View view = ServiceProgress.together(List.copyOf(progresses.values()), lastWords::message);
                 long nanos = invocation.console().nanos().getAsLong() - began;
                 if (view.end().isEmpty()
-                        && most.isPresent()
-                        && nanos >= most.get().toNanos()) {
-                    throw new CommandFailure(ServiceProgress.open(most.get(), courses.values()), TIMEOUT);
+                        && timeout.isPresent()
+                        && nanos >= timeout.get().toNanos()) {
+                    throw new CommandFailure(ServiceProgress.open(timeout.get(), progresses.values()), TIMEOUT);
                 }
                 return view;
             });
         }
     }
 
-    private void look(Map<String, ServiceProgress> courses) {
-        List<String> waitedFor = courses.entrySet().stream()
-                .filter(course -> !course.getValue().ended())
+    private void look(Map<String, ServiceProgress> progresses) {
+        List<String> waitedFor = progresses.entrySet().stream()
+                .filter(progress -> !progress.getValue().ended())
                 .map(Map.Entry::getKey)
                 .toList();
         Set<String> active = activeNodes();
@@ -106,18 +106,18 @@ public final class StackProgress {
         Map<String, List<Task>> tasks = tasks(waitedFor);
         services.stream()
                 .filter(service -> service.getSpec().getDependenciesCount() > 0)
-                .forEach(service -> courses.values().forEach(course -> course.neededBy(service)));
+                .forEach(service -> progresses.values().forEach(progress -> progress.neededBy(service)));
         for (int i = 0; i < services.size(); i++) {
             String id = waitedFor.get(i);
             var snapshot = new Snapshot(services.get(i), tasks.getOrDefault(id, List.of()), active);
-            requireNonNull(courses.get(id))
+            requireNonNull(progresses.get(id))
                     .look(
                             snapshot,
                             invocation.console().nanos().getAsLong(),
                             invocation.console().clock().instant());
         }
-        if (waitedFor.stream().anyMatch(id -> requireNonNull(courses.get(id)).done())) {
-            courses.values().forEach(ServiceProgress::retry);
+        if (waitedFor.stream().anyMatch(id -> requireNonNull(progresses.get(id)).done())) {
+            progresses.values().forEach(ServiceProgress::retry);
         }
     }
 

@@ -78,7 +78,7 @@ public final class ServiceList {
             long total = counts.getDesired() + counts.getCompleted();
             return running + " (" + counts.getCompleted() + "/" + total + " completed)";
         }
-        long most = spec.getTask().getPlacement().getMaxReplicas();
-        return running + (most > 0 && Replicas.isReplicated(spec) ? " (max " + most + " per node)" : "");
+        long maxPerNode = spec.getTask().getPlacement().getMaxReplicas();
+        return running + (maxPerNode > 0 && Replicas.isReplicated(spec) ? " (max " + maxPerNode + " per node)" : "");
     }
 }

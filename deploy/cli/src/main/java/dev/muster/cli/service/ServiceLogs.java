@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /** {@code service logs}: the output of all tasks of a service, or of one task, each line prefixed with its source. */
 final class ServiceLogs {
 
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     private final Invocation invocation;
@@ -146,7 +146,7 @@ final class ServiceLogs {
         begun = true;
         if (invocation.is("timestamps")) {
             Timestamp time = message.getTimestamp();
-            before.append(STAMP.format(Instant.ofEpochSecond(time.getSeconds(), time.getNanos())))
+            before.append(TIME_FORMAT.format(Instant.ofEpochSecond(time.getSeconds(), time.getNanos())))
                     .append(' ');
         }
         boolean raw = invocation.is("raw");

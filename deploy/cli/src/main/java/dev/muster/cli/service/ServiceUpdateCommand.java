@@ -16,13 +16,14 @@ import java.util.Set;
 /** {@code service update}, {@code service pause} and {@code service rollback}. */
 final class ServiceUpdateCommand {
 
-    private static final Set<String> BESIDES_ROLLBACK = Set.of("rollback", "detach", "quiet");
+    private static final Set<String> ALLOWED_WITH_ROLLBACK = Set.of("rollback", "detach", "quiet");
 
     private ServiceUpdateCommand() {}
 
     static int run(Invocation invocation) {
         if (invocation.is("rollback")) {
-            if (!BESIDES_ROLLBACK.containsAll(invocation.arguments().given().keySet())) {
+            if (!ALLOWED_WITH_ROLLBACK.containsAll(
+                    invocation.arguments().given().keySet())) {
                 throw invocation.failure("other flags may not be combined with --rollback");
             }
             return rollback(invocation);

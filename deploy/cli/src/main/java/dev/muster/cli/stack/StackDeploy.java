@@ -69,14 +69,14 @@ final class StackDeploy {
         if (!invocation.arguments().has("timeout")) {
             return Optional.empty();
         }
-        Duration most = GoDuration.parse(invocation.text("timeout"));
-        if (most.isNegative() || most.isZero()) {
+        Duration timeout = GoDuration.parse(invocation.text("timeout"));
+        if (timeout.isNegative() || timeout.isZero()) {
             throw new CommandFailure("--timeout must be longer than 0");
         }
         if (invocation.arguments().has("detach") && invocation.is("detach")) {
             throw new CommandFailure("--timeout waits, and --detach does not: leave one of them out");
         }
-        return Optional.of(most);
+        return Optional.of(timeout);
     }
 
     /** The names of the stack's services, by id. */

@@ -13,12 +13,12 @@ import java.util.List;
 final class StackDiff {
 
     private static final int CHANGES = 1;
-    private static final int TROUBLE = 2;
+    private static final int ERROR = 2;
 
-    static final ExitCodes EXIT_CODES = ExitCodes.of(TROUBLE)
+    static final ExitCodes EXIT_CODES = ExitCodes.of(ERROR)
             .with(0, "a deploy would change nothing")
             .with(CHANGES, "a deploy would change something")
-            .with(TROUBLE, "the files have mistakes, or the cluster refuses them or does not answer");
+            .with(ERROR, "the files have mistakes, or the cluster refuses them or does not answer");
 
     private StackDiff() {}
 

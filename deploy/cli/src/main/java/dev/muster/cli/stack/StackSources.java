@@ -116,9 +116,9 @@ final class StackSources {
         }
     }
 
-    private static byte[] bytes(String path, int most) throws IOException {
+    private static byte[] bytes(String path, int maxBytes) throws IOException {
         try (InputStream input = Files.newInputStream(Path.of(path))) {
-            return input.readNBytes(most + 1);
+            return input.readNBytes(maxBytes + 1);
         }
     }
 

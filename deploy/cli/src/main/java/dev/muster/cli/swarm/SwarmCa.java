@@ -19,7 +19,7 @@ final class SwarmCa {
     private static final char NONE = 0;
 
     /** The flags that need --rotate, in the order in which errors are reported. */
-    private static final List<String> OF_A_ROTATION =
+    private static final List<String> ROTATION_FLAGS =
             List.of("ca-cert", "ca-key", "cert-expiry", "external-ca", "detach", "quiet");
 
     private SwarmCa() {}
@@ -37,7 +37,7 @@ final class SwarmCa {
     static int run(Invocation invocation) {
         Arguments flags = invocation.arguments();
         if (!flags.is("rotate")) {
-            for (String flag : OF_A_ROTATION) {
+            for (String flag : ROTATION_FLAGS) {
                 if (flags.has(flag)) {
                     throw new CommandFailure("`--" + flag + "` flag requires the `--rotate` flag to update the CA");
                 }

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 final class SwarmRestore {
     private static final char NONE = 0;
     private static final String STDIN = "-";
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int BUFFER_BYTES = 256 << 10;
 
     /** How a backup begins: this line, then the length of its header and the header. */
     private static final byte[] LINE = "muster backup\n".getBytes(StandardCharsets.US_ASCII);
@@ -127,7 +127,7 @@ final class SwarmRestore {
                 return Optional.of(
                         RestoreUploadRequest.newBuilder().setRestore(request).build());
             }
-            byte[] piece = backup.readNBytes(PIECE_BYTES);
+            byte[] piece = backup.readNBytes(BUFFER_BYTES);
             progress.add(piece.length);
             return piece.length == 0
                     ? Optional.empty()

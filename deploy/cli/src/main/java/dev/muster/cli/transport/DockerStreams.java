@@ -13,8 +13,8 @@ import java.util.function.Function;
  */
 public final class DockerStreams {
     private static final int MAX_REFUSAL_BYTES = 1 << 20;
-    private static final int ALREADY_SO = 304;
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int NOT_MODIFIED = 304;
+    private static final int BUFFER_BYTES = 64 << 10;
 
     /** Opens a connection. */
     @FunctionalInterface
@@ -78,7 +78,9 @@ public final class DockerStreams {
     public void post(String path, String contentType, InputStream file, Reading reading) {
         try (var connection = connections.open()) {
             var exchange = HttpExchange.sendStream(connection, "POST", path, contentType, chunks -> {
-                for (byte[] next = file.readNBytes(PIECE_BYTES); next.length > 0; next = file.readNBytes(PIECE_BYTES)) {
+                for (byte[] next = file.readNBytes(BUFFER_BYTES);
+                        next.length > 0;
+                        next = file.readNBytes(BUFFER_BYTES)) {
                     chunks.write(next);
                 }
                 connection.waitForever();
@@ -106,14 +108,14 @@ public final class DockerStreams {
         try (var connection = connections.open()) {
             connection.waitForever();
             accepted(HttpExchange.sendStream(
-                    connection, "PUT", path, contentType, chunks -> writing.write(new Pieces(chunks))));
+                    connection, "PUT", path, contentType, chunks -> writing.write(new BufferedChunks(chunks))));
         } catch (IOException failure) {
             throw unreachable.apply(failure);
         }
     }
 
     private HttpExchange accepted(HttpExchange exchange) throws IOException {
-        if (exchange.status() / 100 != 2 && exchange.status() != ALREADY_SO) {
+        if (exchange.status() / 100 != 2 && exchange.status() != NOT_MODIFIED) {
             throw refusal.apply(exchange.status(), exchange.bytes(MAX_REFUSAL_BYTES));
         }
         return exchange;
@@ -171,11 +173,11 @@ public final class DockerStreams {
     }
 
     /** Buffers the output to avoid small chunks. */
-    private static final class Pieces extends OutputStream {
+    private static final class BufferedChunks extends OutputStream {
         private final HttpExchange.Chunks chunks;
-        private final ByteArrayOutputStream piece = new ByteArrayOutputStream(PIECE_BYTES);
+        private final ByteArrayOutputStream piece = new ByteArrayOutputStream(BUFFER_BYTES);
 
-        Pieces(HttpExchange.Chunks chunks) {
+        BufferedChunks(HttpExchange.Chunks chunks) {
             this.chunks = chunks;
         }
 
@@ -187,7 +189,7 @@ public final class DockerStreams {
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
             piece.write(source, offset, length);
-            if (piece.size() >= PIECE_BYTES) {
+            if (piece.size() >= BUFFER_BYTES) {
                 flush();
             }
         }

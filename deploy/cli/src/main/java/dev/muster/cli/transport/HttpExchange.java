@@ -148,11 +148,11 @@ final class HttpExchange {
         return length.isEmpty() ? input : new FixedInput(input, Long.parseLong(length));
     }
 
-    /** The whole body, if it is not larger than {@code most}. */
-    byte[] bytes(int most) throws IOException {
-        byte[] bytes = body().readNBytes(most + 1);
-        if (bytes.length > most) {
-            throw new IOException("the answer is larger than " + most + " bytes");
+    /** The whole body, if it is not larger than {@code maxBytes}. */
+    byte[] bytes(int maxBytes) throws IOException {
+        byte[] bytes = body().readNBytes(maxBytes + 1);
+        if (bytes.length > maxBytes) {
+            throw new IOException("the answer is larger than " + maxBytes + " bytes");
         }
         return bytes;
     }

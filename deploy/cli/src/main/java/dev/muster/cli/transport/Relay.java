@@ -9,7 +9,7 @@ import java.nio.channels.SocketChannel;
 /** Passes bytes on between a pair of streams and the local daemon, until the daemon closes. */
 public final class Relay {
 
-    private static final int PIECE = 64 << 10;
+    private static final int BUFFER_BYTES = 64 << 10;
 
     private Relay() {}
 
@@ -20,7 +20,7 @@ public final class Relay {
         }
         try (SocketChannel channel = UnixChannel.open(local)) {
             Thread.ofPlatform().daemon().name("dial-stdio").start(() -> send(in, channel));
-            ByteBuffer piece = ByteBuffer.allocate(PIECE);
+            ByteBuffer piece = ByteBuffer.allocate(BUFFER_BYTES);
             while (channel.read(piece) >= 0) {
                 out.write(piece.array(), 0, piece.position());
                 out.flush();
@@ -30,7 +30,7 @@ public final class Relay {
     }
 
     private static void send(InputStream in, SocketChannel channel) {
-        byte[] piece = new byte[PIECE];
+        byte[] piece = new byte[BUFFER_BYTES];
         try {
             for (int number = in.read(piece); number >= 0; number = in.read(piece)) {
                 ByteBuffer outgoing = ByteBuffer.wrap(piece, 0, number);

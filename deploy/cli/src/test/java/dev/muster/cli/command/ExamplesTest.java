@@ -29,7 +29,7 @@ class ExamplesTest {
         var arguments =
                 FlagParser.parse(command.flags().get(), command.interspersed(), words.subList(name + 1, words.size()));
 
-        assertThat(arguments.rest()).hasSizeBetween(command.least(), command.most());
+        assertThat(arguments.rest()).hasSizeBetween(command.minOperands(), command.maxOperands());
         assertThat(Examples.of(String.join(" ", words.subList(0, name + 1)))).contains(line);
     }
 }
