@@ -35,7 +35,7 @@ final class LocalNetworks implements AutoCloseable {
     private final OverlayBridge.Underlay underlay;
     private final HostSide host;
     private final Tunnels tunnels;
-    private final Shortcuts shortcuts = new Shortcuts();
+    private final Shortcuts shortcuts;
     private final Map<String, LocalNetwork> networks = new TreeMap<>();
 
     /** Why networks could not be made, by id. */
@@ -52,6 +52,7 @@ final class LocalNetworks implements AutoCloseable {
         this.pins = pins;
         this.underlay = config.underlay();
         this.host = host;
+        this.shortcuts = new Shortcuts(config.permissions().contains(OverlayConfig.Permission.SHORTCUTS));
     }
 
     Optional<LocalNetwork> get(String id) {
@@ -106,7 +107,8 @@ final class LocalNetworks implements AutoCloseable {
     LocalNetwork program(NetworkTables tables, Collection<SandboxRecord> sandboxes) {
         var present = networks.get(tables.id());
         if (present != null && !present.fits(tables)) {
-            networks.remove(tables.id()).close();
+            networks.remove(tables.id());
+            present.close();
             present = null;
         }
         if (present == null) {

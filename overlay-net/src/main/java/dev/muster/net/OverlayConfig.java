@@ -40,13 +40,14 @@ public record OverlayConfig(
         /** Leave forwarding between the host's other networks open after switching it on. */
         ROUTING,
         /** Publish ports on its IPv6 addresses too, which switches IPv6 forwarding on. */
-        IPV6_PORTS
+        IPV6_PORTS,
+        /** Load BPF programs, by which busy connections skip the bridges. */
+        SHORTCUTS
     }
 
     /** Link names have at most 15 characters; ours append up to 11. */
     private static final Pattern PREFIX = Pattern.compile("[a-z][a-z0-9]{0,3}");
 
-    public static final String DEFAULT_PREFIX = "mu";
     public static final String DEFAULT_EGRESS_SUBNET = "172.18.0.0/16";
     public static final int DEFAULT_VXLAN_PORT = 4789;
 
@@ -58,8 +59,6 @@ public record OverlayConfig(
      * another program may be using 4789.
      */
     public static final int UNUSED_VXLAN_PORT = 49151;
-
-    public static final Path DEFAULT_RESOLV_CONF = Path.of("/etc/resolv.conf");
 
     public OverlayConfig {
         permissions = Set.copyOf(permissions);
@@ -75,19 +74,6 @@ public record OverlayConfig(
         if (vxlanPort < 1024 || vxlanPort > 49151) {
             throw new IllegalArgumentException("data path port " + vxlanPort + " must be within 1024-49151");
         }
-    }
-
-    /** A node that is alone in its network namespace, with the defaults for everything else. */
-    public static OverlayConfig standard(Path runDir, String underlayAddress) {
-        return new OverlayConfig(
-                runDir,
-                DEFAULT_PREFIX,
-                underlayAddress,
-                DEFAULT_VXLAN_PORT,
-                DEFAULT_EGRESS_SUBNET,
-                DEFAULT_RESOLV_CONF,
-                Optional.empty(),
-                Set.of());
     }
 
     public OverlayConfig withVxlanPort(int port) {

@@ -178,6 +178,30 @@ final class ShortcutKernelTest {
     }
 
     @Test
+    void switchingShortcutsOffRemovesThemAndKeepsOpenConnections() {
+        try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
+            hurry(call, "web2 10.0.1.20");
+
+            cluster.permit(OverlayConfig.Permission.SHORTCUTS, false);
+            var late = cluster.bystander("a", "late", 21, "front");
+            cluster.overlays.get("a").look();
+
+            for (var network : List.of(front, cluster.hidden("a", "net-ingress"), cluster.hidden("b", "net-back"))) {
+                assertThat(Lab.shell(network, "tc qdisc show")).doesNotContain("clsact");
+            }
+            long before = bridged();
+            for (int i = 0; i < EXCHANGES; i++) {
+                assertThat(call.ask()).isEqualTo("web2 10.0.1.20");
+            }
+            assertThat(bridged() - before).isGreaterThanOrEqualTo(2 * EXCHANGES);
+            assertThat(ThreeHosts.answers(late, VIP, 8080)).containsExactly("web1 10.0.1.21", "web2 10.0.1.21");
+
+            cluster.permit(OverlayConfig.Permission.SHORTCUTS, true);
+            hurry(call, "web2 10.0.1.20");
+        }
+    }
+
+    @Test
     void tunnelsAreTrackedOnlyOnceAnotherFirewallMayNeedIt() {
         var host = cluster.hosts.get("b");
         assertThat(Traffic.ask(inner, "10.0.1.12", 8080)).startsWith("web2");

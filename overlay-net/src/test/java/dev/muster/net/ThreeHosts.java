@@ -34,7 +34,7 @@ final class ThreeHosts implements AutoCloseable {
     final Map<String, Overlay> overlays = new TreeMap<>();
     final NetworkNamespace client;
     final Traffic traffic = new Traffic();
-    final Set<OverlayConfig.Permission> permissions = EnumSet.noneOf(OverlayConfig.Permission.class);
+    final Set<OverlayConfig.Permission> permissions = EnumSet.of(OverlayConfig.Permission.SHORTCUTS);
     volatile Instant now = Instant.EPOCH;
     private final List<NetworkNamespace> opened = new ArrayList<>();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.net.OverlayConfig;
 import dev.muster.worker.image.RegistrySettings;
 import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
@@ -100,7 +101,7 @@ final class RealHost implements AutoCloseable {
                 Path.of("/etc/resolv.conf"),
                 "muw",
                 "172.29.0.0/16",
-                Set.of(),
+                Set.of(OverlayConfig.Permission.SHORTCUTS),
                 Optional.of(Path.of("/run/netns/" + name)),
                 new WorkerConfig.Host("host-1", "x86_64", 2, 1L << 30, 1L << 29, "test", Map.of(), List.of(), true, 0));
     }

@@ -17,6 +17,7 @@ final class PortHooks {
     static final int LEAVING = 2;
 
     private static final int RTM_NEWQDISC = 36;
+    private static final int RTM_DELQDISC = 37;
     private static final int RTM_GETQDISC = 38;
     private static final int RTM_NEWTFILTER = 44;
     private static final int RTM_GETTFILTER = 46;
@@ -47,6 +48,13 @@ final class PortHooks {
                 .attribute(TCA_INGRESS_BLOCK, ENTERING)
                 .attribute(TCA_EGRESS_BLOCK, LEAVING)
                 .tolerating(Errno.EEXIST, Errno.ENODEV);
+    }
+
+    /** Unhooks a link, unless it has gone. The programs are unloaded with the last hook. */
+    static NetlinkRequest unhook(int index) {
+        return new NetlinkRequest("unhook link " + index, RTM_DELQDISC, 0)
+                .trafficControl(index, CLSACT_HANDLE, TC_H_CLSACT, 0)
+                .tolerating(Errno.ENOENT, Errno.ENODEV);
     }
 
     /** Makes a program the filter of a block, in place of the present one. */

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the {@link ShortcutPrograms} on the ports of this node's networks. If the kernel refuses them, the log says so
- * once, and all packets cross the bridges. The programs go on working after {@link #close}.
+ * once, and all packets cross the bridges. The programs go on working after {@link #close}, so a daemon that has
+ * them switched off removes those that it finds.
  *
  * <p>Not thread-safe: the overlay calls it under its lock.
  */
@@ -25,10 +26,15 @@ public final class Shortcuts implements AutoCloseable {
     private final boolean intoPeer =
             COUNTS_SKIPPED_PACKETS.matcher(System.getProperty("os.version", "")).matches();
 
+    private final boolean enabled;
     private @Nullable Maps maps;
     private boolean refused;
 
     private record Maps(int ways, int notes) {}
+
+    public Shortcuts(boolean enabled) {
+        this.enabled = enabled;
+    }
 
     /**
      * Hooks a network's ports and attaches its programs, as far as they are missing.
@@ -39,7 +45,11 @@ public final class Shortcuts implements AutoCloseable {
      */
     boolean mend(
             NetlinkSocket socket, OverlayBridge.Shape shape, int tunnel, Collection<Integer> ports, boolean inherited) {
-        return unlessRefused(() -> {
+        if (!enabled && inherited) {
+            socket.execute(
+                    PortHooks.hooked(socket).stream().map(PortHooks::unhook).toList());
+        }
+        return ifAvailable(() -> {
             var hooked = PortHooks.hooked(socket);
             var hooks = ports.stream()
                     .filter(port -> !hooked.contains(port))
@@ -62,7 +72,7 @@ public final class Shortcuts implements AutoCloseable {
 
     /** Hooks a new port. */
     void hook(NetlinkSocket socket, int port) {
-        unlessRefused(() -> {
+        ifAvailable(() -> {
             socket.execute(List.of(PortHooks.hook(port)));
             return true;
         });
@@ -93,9 +103,9 @@ public final class Shortcuts implements AutoCloseable {
     }
 
     /** After a refusal nothing more is tried, until the daemon starts again. */
-    private boolean unlessRefused(BooleanSupplier step) {
+    private boolean ifAvailable(BooleanSupplier step) {
         try {
-            return !refused && step.getAsBoolean();
+            return enabled && !refused && step.getAsBoolean();
         } catch (KernelException e) {
             if (!e.temporary()) {
                 refused = true;

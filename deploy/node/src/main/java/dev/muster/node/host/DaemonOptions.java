@@ -194,6 +194,12 @@ public final class DaemonOptions {
     public boolean noIpv6Ports;
 
     @Option(
+            names = "--no-bpf-shortcuts",
+            description = "Load no BPF programs for overlay networks, and remove those of an earlier run. TCP is about"
+                    + " a tenth slower.")
+    public boolean noBpfShortcuts;
+
+    @Option(
             names = "--name-prefix",
             paramLabel = "TEXT",
             description =
@@ -288,6 +294,9 @@ public final class DaemonOptions {
         }
         if (!noIpv6Ports) {
             given.add(OverlayConfig.Permission.IPV6_PORTS);
+        }
+        if (!noBpfShortcuts) {
+            given.add(OverlayConfig.Permission.SHORTCUTS);
         }
         return given;
     }
