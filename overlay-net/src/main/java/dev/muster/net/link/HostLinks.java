@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -200,7 +201,8 @@ public final class HostLinks implements AutoCloseable {
     public SortedSet<Ipv4> mendEgress(Set<Ipv4> held) {
         var links = new HashMap<String, Links.Link>();
         Links.list(socket).forEach(link -> links.put(link.name(), link));
-        int bridge = links.get(egressLink()).index();
+        int bridge = Objects.requireNonNull(links.get(egressLink()), "the egress bridge has just been deleted")
+                .index();
         var known = new HashSet<>(Neighbours.neighbours(socket, bridge));
         var forwarded = new HashSet<Ipv4>();
         for (var entry : Neighbours.forwarding(socket)) {

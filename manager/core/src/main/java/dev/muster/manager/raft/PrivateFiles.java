@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 
 /** Files and directories that only their owner may read, replaced whole and durably. */
@@ -48,12 +49,12 @@ final class PrivateFiles {
     /** Renames a file whose content is on the disk, and syncs the new name to the disk too. */
     static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(to.getParent());
+        sync(Objects.requireNonNull(to.getParent()));
     }
 
     static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
-            sync(file.getParent());
+            sync(Objects.requireNonNull(file.getParent()));
         }
     }
 

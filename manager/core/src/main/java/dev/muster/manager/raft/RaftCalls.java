@@ -2,6 +2,7 @@ package dev.muster.manager.raft;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -83,10 +84,11 @@ final class RaftCalls {
         try {
             var reply = future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (!reply.isSuccess()) {
-                throw new RaftException(reply.getException().getMessage(), reply.getException());
+                throw new RaftException(String.valueOf(reply.getException().getMessage()), reply.getException());
             }
         } catch (ExecutionException e) {
-            throw new RaftException("Raft did not answer: " + e.getCause().getMessage(), e.getCause());
+            var cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new RaftException("Raft did not answer: " + cause.getMessage(), cause);
         } catch (TimeoutException e) {
             throw new RaftException("Raft did not answer within " + timeout, e);
         } catch (InterruptedException e) {

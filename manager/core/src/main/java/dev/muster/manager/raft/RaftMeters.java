@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,8 @@ final class RaftMeters {
         results.stream()
                 .map(Outcome::of)
                 .distinct()
-                .forEach(outcome -> proposals.get(outcome).record(Duration.ofNanos(nanos)));
+                .forEach(outcome ->
+                        Objects.requireNonNull(proposals.get(outcome)).record(Duration.ofNanos(nanos)));
         return results;
     }
 
