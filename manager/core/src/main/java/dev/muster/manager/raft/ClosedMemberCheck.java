@@ -12,11 +12,11 @@ import org.apache.ratis.util.LifeCycle;
  */
 final class ClosedMemberCheck {
     private final RaftServer.Division division;
-    private final Consumer<Throwable> failed;
+    private final Consumer<IOException> failed;
     private boolean wasMember;
     private boolean reported;
 
-    ClosedMemberCheck(RaftServer.Division division, Consumer<Throwable> failed) {
+    ClosedMemberCheck(RaftServer.Division division, Consumer<IOException> failed) {
         this.division = division;
         this.failed = failed;
     }
@@ -29,9 +29,7 @@ final class ClosedMemberCheck {
         boolean left = wasMember && !member;
         if ((state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) && !left && !reported) {
             reported = true;
-            failed.accept(RaftException.forNow(
-                    "Raft has stopped on this manager after an error, which is in the daemon's log; it is started again",
-                    new IOException("the member is " + state)));
+            failed.accept(new IOException("the member is " + state));
         }
     }
 }

@@ -3,11 +3,13 @@ package dev.muster.manager.raft;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 
 /**
  * Where a manager's directory holds the logs of its groups: one directory for each epoch of the cluster, of which the
@@ -54,18 +56,6 @@ final class GroupDirectories {
         PrivateFiles.sync(group);
     }
 
-    /** Whether there is a log that a member can go on with. */
-    static boolean hasLog(Path directory, long epoch) {
-        var log = storage(directory, epoch);
-        try (var groups = Files.newDirectoryStream(log)) {
-            return groups.iterator().hasNext();
-        } catch (NoSuchFileException e) {
-            return false;
-        } catch (IOException e) {
-            throw new RaftException("cannot list " + log + ": " + e.getMessage(), e);
-        }
-    }
-
     /** Deletes what other epochs have left, and the temporary group "rehearsal" of earlier versions. */
     static void deleteOthers(Path directory, long epoch) throws IOException {
         var own = storage(directory, epoch);
@@ -84,5 +74,20 @@ final class GroupDirectories {
                 Files.delete(path);
             }
         }
+    }
+
+    /** The log's segments, oldest first. */
+    static List<LogSegmentPath> segments(Path log) throws IOException {
+        var segments = new ArrayList<LogSegmentPath>();
+        try (var files = Files.newDirectoryStream(log)) {
+            for (var file : files) {
+                var segment = LogSegmentPath.matchLogSegment(file);
+                if (segment != null) {
+                    segments.add(segment);
+                }
+            }
+        }
+        segments.sort(Comparator.comparing(LogSegmentPath::getStartEnd));
+        return segments;
     }
 }

@@ -54,9 +54,11 @@ final class LogTail {
         }
         int next = endOfEntry(bytes, end, false);
         if (next > 0 && endOfEntry(bytes, next, true) > 0) {
-            throw new RaftException("the log " + segment + " is damaged at byte " + end
-                    + ", between intact entries; if other managers are healthy, let this one leave and join"
-                    + " again, else restore a backup");
+            throw new DamagedLogException(
+                    "the log " + segment + " is damaged at byte " + end
+                            + ", between intact entries; if other managers are healthy, let this one leave and join"
+                            + " again, else restore a backup",
+                    null);
         }
         LOG.log(
                 WARNING,

@@ -3,6 +3,7 @@ package dev.muster.manager.raft;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ public final class MemberFile {
             var lines = Files.readString(file, StandardCharsets.UTF_8).strip().split("\n", 2);
             var place = new Place(MemberId.parse(lines[0]), lines.length < 2 ? 0 : Long.parseUnsignedLong(lines[1]));
             return Optional.of(place)
-                    .filter(found -> GroupDirectories.hasLog(directory, found.epoch())
+                    .filter(found -> hasLog(directory, found.epoch())
                             || Seed.at(directory, found.epoch()).isPresent());
         } catch (IOException e) {
             throw new RaftException("cannot read " + file + ": " + e.getMessage(), e);
@@ -50,6 +51,18 @@ public final class MemberFile {
             return new Place(member, epoch);
         } catch (IOException e) {
             throw new RaftException("cannot write the member's id in " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether there is a log that a member can go on with. */
+    private static boolean hasLog(Path directory, long epoch) {
+        var log = GroupDirectories.storage(directory, epoch);
+        try (var groups = Files.newDirectoryStream(log)) {
+            return groups.iterator().hasNext();
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            throw new RaftException("cannot list " + log + ": " + e.getMessage(), e);
         }
     }
 }

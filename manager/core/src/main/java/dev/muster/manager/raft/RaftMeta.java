@@ -37,14 +37,14 @@ final class RaftMeta {
      * @param group the group's directory, in which there is a log
      * @param self this member, which is recorded as having the lost vote, so that it votes for no other member in that
      *     term
+     * @param snapshotTerm the term of the newest snapshot; 0 if there is none
      */
-    static void repair(Path group, MemberId self) throws IOException {
+    static void repair(Path group, String self, long snapshotTerm) throws IOException {
         var log = GroupDirectories.log(group);
         var vote = log.resolve(VOTE);
         if (Files.exists(vote) && !isWholeVote(vote)) {
-            long term = lastTerm(group) + TERMS_ABOVE;
-            PrivateFiles.replace(
-                    vote, ("term=" + term + "\nvotedFor=" + self.text() + "\n").getBytes(StandardCharsets.UTF_8));
+            long term = Math.max(lastTerm(group), snapshotTerm) + TERMS_ABOVE;
+            PrivateFiles.replace(vote, ("term=" + term + "\nvotedFor=" + self + "\n").getBytes(StandardCharsets.UTF_8));
             LOG.log(WARNING, "{0} was lost on a full disk; this member goes on in term {1}", vote, Long.toString(term));
         }
         var members = log.resolve(MEMBERS);
@@ -66,7 +66,7 @@ final class RaftMeta {
         }
     }
 
-    /** The newest term in the log or the snapshots. */
+    /** The newest term in the log. */
     private static long lastTerm(Path group) throws IOException {
         long newest = 0;
         try (var segments = Files.newDirectoryStream(GroupDirectories.log(group), "log_*")) {
@@ -77,22 +77,14 @@ final class RaftMeta {
                         entry.isEmpty() ? 0 : parsed(segment, entry.get()).getTerm());
             }
         }
-        var snapshots = GroupDirectories.snapshots(group);
-        if (Files.isDirectory(snapshots)) {
-            var snapshot = SnapshotStorage.newestIn(snapshots);
-            newest = Math.max(
-                    newest,
-                    snapshot.map(file -> SnapshotStorage.position(file).getTerm())
-                            .orElse(0L));
-        }
         return newest;
     }
 
-    private static LogEntryProto parsed(Path segment, ByteBuffer entry) {
+    private static LogEntryProto parsed(Path segment, ByteBuffer entry) throws DamagedLogException {
         try {
             return LogEntryProto.parseFrom(entry);
         } catch (InvalidProtocolBufferException e) {
-            throw new RaftException("the log " + segment + " is damaged: its last entry cannot be read", e);
+            throw new DamagedLogException("the log " + segment + " is damaged: its last entry cannot be read", e);
         }
     }
 }

@@ -63,12 +63,6 @@ final class RaftMeters {
                 .register(meters);
     }
 
-    /** The timer for syncing the log to the disk. */
-    static Timer syncs(MeterRegistry meters) {
-        return Histograms.QUICK.of(
-                meters, "muster.raft.fsync.duration", "Time that the disk takes to keep an entry of the log");
-    }
-
     /** Notes how long a proposal takes, and what becomes of it. */
     List<ProposalResult> timed(Supplier<List<ProposalResult>> proposal) {
         var sample = Timer.start(meters);

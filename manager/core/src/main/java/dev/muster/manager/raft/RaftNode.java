@@ -80,7 +80,11 @@ public final class RaftNode implements Proposer, AutoCloseable {
         this.watch = watch;
         this.disk = disk;
         this.meters = meters;
-        this.closedCheck = new ClosedMemberCheck(known, failed);
+        this.closedCheck = new ClosedMemberCheck(
+                known,
+                cause -> failed.accept(RaftException.forNow(
+                        "Raft has stopped on this manager after an error, which is in the daemon's log; it is started again",
+                        cause)));
         this.resumed = resumed;
         this.calls = new RaftCalls(server, group, random);
         this.group = new GroupMembers(division, calls);
@@ -125,7 +129,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         var disk = DiskSpace.of(config.directory());
         var snapshots = new SnapshotStorage(seed);
         var meters = new RaftMeters(config.meters());
-        RatisMeters.send(config.member(), config.meters());
+        RatisMeters.send(config.member().text(), config.meters());
         RaftServer server = null;
         try {
             disk.requireToStart();

@@ -1,5 +1,6 @@
 package dev.muster.manager.raft;
 
+import dev.muster.metrics.Histograms;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.Collection;
@@ -33,11 +34,17 @@ public final class RatisMeters extends MetricRegistries {
     private final Map<MetricRegistryInfo, RatisMetricRegistry> registries = new ConcurrentHashMap<>();
 
     /** Sends a member's metrics to this registry. Call it before the member is created. */
-    static void send(MemberId member, MeterRegistry meters) {
+    static void send(String member, MeterRegistry meters) {
         // A class path may have another registry before this one: then there is no such figure.
         if (MetricRegistries.global() instanceof RatisMeters own) {
-            own.members.put(member.text(), meters);
+            own.members.put(member, meters);
         }
+    }
+
+    /** The timer for syncing the log to the disk. */
+    static Timer syncTimer(MeterRegistry meters) {
+        return Histograms.QUICK.of(
+                meters, "muster.raft.fsync.duration", "Time that the disk takes to keep an entry of the log");
     }
 
     @Override
@@ -107,7 +114,7 @@ public final class RatisMeters extends MetricRegistries {
         }
 
         private static Timekeeper syncs(MeterRegistry meters) {
-            var syncs = RaftMeters.syncs(meters);
+            var syncs = syncTimer(meters);
             return () -> {
                 var sync = Timer.start(meters);
                 return () -> sync.stop(syncs);

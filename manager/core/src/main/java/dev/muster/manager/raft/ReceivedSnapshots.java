@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 
 /**
  * The files of snapshots that a leader sends. Ratis writes each transfer into a new directory below {@code tmp}. Then it
@@ -13,6 +15,9 @@ import java.util.List;
  * it does not run.
  */
 final class ReceivedSnapshots {
+    /** Followed by the first index. A closed segment is log_FIRST-LAST. */
+    private static final String OPEN_SEGMENT = "log_inprogress_";
+
     private ReceivedSnapshots() {}
 
     /** Syncs what was received, before it replaces the snapshots and the log. */
@@ -42,6 +47,31 @@ final class ReceivedSnapshots {
             }
         }
         discard(group);
+    }
+
+    /**
+     * Finishes the installation of a snapshot. If the old log ends before the snapshot, Ratis keeps its open segment,
+     * and cannot append the entries after the snapshot to it.
+     */
+    static void deleteLogBefore(Path group, long snapshotIndex) throws IOException {
+        var log = GroupDirectories.log(group);
+        var segments = Files.isDirectory(log) ? GroupDirectories.segments(log) : List.<LogSegmentPath>of();
+        if (!segments.isEmpty() && lastIndex(segments.getLast()) < snapshotIndex) {
+            for (var segment : segments) {
+                PrivateFiles.delete(segment.getPath());
+            }
+        }
+    }
+
+    private static long lastIndex(LogSegmentPath segment) throws IOException {
+        var name = segment.getPath().getFileName().toString();
+        if (name.startsWith(OPEN_SEGMENT)) {
+            var entry = LogTail.lastEntry(segment.getPath());
+            return entry.isPresent()
+                    ? LogEntryProto.parseFrom(entry.get()).getIndex()
+                    : Long.parseLong(name.substring(OPEN_SEGMENT.length())) - 1;
+        }
+        return Long.parseLong(name.substring(name.indexOf('-') + 1));
     }
 
     /** Newest first. */

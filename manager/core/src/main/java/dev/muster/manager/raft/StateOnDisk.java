@@ -50,6 +50,8 @@ public final class StateOnDisk {
         try {
             reading.loadSnapshot(Seed.at(directory, epoch));
             reading.applyLog();
+        } catch (DamagedLogException e) {
+            throw new RaftException(e.getMessage(), e);
         } catch (IOException e) {
             throw new RaftException("cannot read the state in " + directory + ": " + e.getMessage(), e);
         }
@@ -76,7 +78,7 @@ public final class StateOnDisk {
             return;
         }
         LogTail.repair(log);
-        for (var segment : LogOnDisk.segments(log)) {
+        for (var segment : GroupDirectories.segments(log)) {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),

@@ -15,10 +15,10 @@ class RatisMetersTest {
     @Test
     void ratisFindsItAndTheSyncsOfEachMembersLogAreTimed() {
         var meters = new SimpleMeterRegistry();
-        var member = new MemberId("node", "log");
+        var member = "node.log";
         RatisMeters.send(member, meters);
 
-        var own = MetricRegistries.global().create(logOf(member.text()));
+        var own = MetricRegistries.global().create(logOf(member));
         own.timer("syncTime").time().stop();
         own.timer("flushTime").time().stop();
         MetricRegistries.global()
@@ -27,6 +27,6 @@ class RatisMetersTest {
                 .time()
                 .stop();
 
-        assertThat(RaftMeters.syncs(meters).count()).isEqualTo(1);
+        assertThat(RatisMeters.syncTimer(meters).count()).isEqualTo(1);
     }
 }
