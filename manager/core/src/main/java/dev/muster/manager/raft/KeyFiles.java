@@ -1,5 +1,6 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -6,6 +6,7 @@ import dev.muster.api.DataKey;
 import dev.muster.api.Ids;
 import dev.muster.api.KeyRingContents;
 import dev.muster.api.Sealed;
+import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

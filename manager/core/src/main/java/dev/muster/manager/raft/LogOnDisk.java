@@ -1,5 +1,9 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.disk.GroupDirectories;
+import dev.muster.manager.raft.ratis.LogTail;
+import dev.muster.manager.raft.ratis.RaftMeta;
+import dev.muster.manager.raft.ratis.ReceivedSnapshots;
 import dev.muster.manager.state.StateBounds;
 import java.io.IOException;
 import java.nio.file.Files;

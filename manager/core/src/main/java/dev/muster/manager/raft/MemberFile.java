@@ -1,5 +1,7 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.disk.GroupDirectories;
+import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,6 +4,12 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.ChangeSet;
+import dev.muster.manager.raft.disk.GroupDirectories;
+import dev.muster.manager.raft.disk.PrivateFiles;
+import dev.muster.manager.raft.ratis.ClosedMemberCheck;
+import dev.muster.manager.raft.ratis.MemberLinks;
+import dev.muster.manager.raft.ratis.RatisClose;
+import dev.muster.manager.raft.ratis.RatisMeters;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Leadership;

@@ -1,5 +1,9 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.ratis.AcknowledgementLimit;
+import dev.muster.manager.raft.ratis.AnnouncingRpc;
+import dev.muster.manager.raft.ratis.DurableAnswers;
+import dev.muster.manager.raft.ratis.RatisExit;
 import dev.muster.pki.RevokedNodes;
 import dev.muster.pki.TlsContexts;
 import java.io.File;

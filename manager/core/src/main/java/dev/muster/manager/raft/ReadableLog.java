@@ -1,5 +1,6 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.ratis.AnnouncingRpc;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -8,6 +8,7 @@ import dev.muster.api.Sealed;
 import dev.muster.api.SnapshotHeader;
 import dev.muster.api.SnapshotTrailer;
 import dev.muster.api.StoredObject;
+import dev.muster.manager.raft.disk.PrivateFiles;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateLoader;
 import dev.muster.manager.state.UnreadableLogException;

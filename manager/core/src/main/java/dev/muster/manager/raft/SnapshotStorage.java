@@ -1,5 +1,6 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.disk.PrivateFiles;
 import dev.muster.manager.state.ClusterState;
 import java.io.File;
 import java.io.IOException;

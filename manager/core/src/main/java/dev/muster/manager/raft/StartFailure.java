@@ -1,5 +1,6 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.ratis.DamagedLogException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;

@@ -1,6 +1,10 @@
 package dev.muster.manager.raft;
 
 import dev.muster.api.LogEntry;
+import dev.muster.manager.raft.disk.GroupDirectories;
+import dev.muster.manager.raft.ratis.DamagedLogException;
+import dev.muster.manager.raft.ratis.LogTail;
+import dev.muster.manager.raft.ratis.ReceivedSnapshots;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package dev.muster.manager.raft;
 
+import dev.muster.manager.raft.disk.GroupDirectories;
+
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +10,7 @@ import org.apache.ratis.statemachine.StateMachine;
  * The truncations of the log that Ratis' writer has not finished. Until it has, the flush index counts entries of a
  * deposed leader, while the new entries are only in memory. Any thread.
  */
-final class PendingTruncations implements StateMachine.DataApi {
+public final class PendingTruncations implements StateMachine.DataApi {
     /** At most as many as the writer's queue holds. */
     private final Queue<Truncation> pending = new ConcurrentLinkedQueue<>();
 
@@ -47,7 +47,7 @@ final class PendingTruncations implements StateMachine.DataApi {
     }
 
     /** A snapshot replaces the log, and the writer drops its queue. */
-    void clear() {
+    public void clear() {
         pending.clear();
     }
 

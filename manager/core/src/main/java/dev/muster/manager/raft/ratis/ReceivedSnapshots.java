@@ -1,5 +1,7 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
+import dev.muster.manager.raft.disk.GroupDirectories;
+import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,14 +16,14 @@ import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
  * none of this, and removes nothing that a broken transfer leaves. Call these methods under the member's lock, or while
  * it does not run.
  */
-final class ReceivedSnapshots {
+public final class ReceivedSnapshots {
     /** Followed by the first index. A closed segment is log_FIRST-LAST. */
     private static final String OPEN_SEGMENT = "log_inprogress_";
 
     private ReceivedSnapshots() {}
 
     /** Syncs what was received, before it replaces the snapshots and the log. */
-    static void sync(Path group) throws IOException {
+    public static void sync(Path group) throws IOException {
         try (var paths = Files.walk(transfers(group))) {
             for (var path : paths.toList()) {
                 PrivateFiles.sync(path);
@@ -37,7 +39,7 @@ final class ReceivedSnapshots {
     }
 
     /** Undoes an installation that a crash has interrupted between its two renames, and deletes all leftovers. */
-    static void repair(Path group) throws IOException {
+    public static void repair(Path group) throws IOException {
         var snapshots = GroupDirectories.snapshots(group);
         for (var former : formerSnapshots(group)) {
             if (Files.exists(snapshots)) {
@@ -53,7 +55,7 @@ final class ReceivedSnapshots {
      * Finishes the installation of a snapshot. If the old log ends before the snapshot, Ratis keeps its open segment,
      * and cannot append the entries after the snapshot to it.
      */
-    static void deleteLogBefore(Path group, long snapshotIndex) throws IOException {
+    public static void deleteLogBefore(Path group, long snapshotIndex) throws IOException {
         var log = GroupDirectories.log(group);
         var segments = Files.isDirectory(log) ? GroupDirectories.segments(log) : List.<LogSegmentPath>of();
         if (!segments.isEmpty() && lastIndex(segments.getLast()) < snapshotIndex) {

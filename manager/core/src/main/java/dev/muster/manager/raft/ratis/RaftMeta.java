@@ -1,7 +1,9 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.manager.raft.disk.GroupDirectories;
+import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -17,7 +19,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  * by renaming a temporary file. On a full disk it renames the empty temporary file over the good one, and would never
  * start again. One thread, while Ratis does not run.
  */
-final class RaftMeta {
+public final class RaftMeta {
     private static final System.Logger LOG = System.getLogger(RaftMeta.class.getName());
     private static final String VOTE = "raft-meta";
     private static final String MEMBERS = "raft-meta.conf";
@@ -39,7 +41,7 @@ final class RaftMeta {
      *     term
      * @param snapshotTerm the term of the newest snapshot; 0 if there is none
      */
-    static void repair(Path group, String self, long snapshotTerm) throws IOException {
+    public static void repair(Path group, String self, long snapshotTerm) throws IOException {
         var log = GroupDirectories.log(group);
         var vote = log.resolve(VOTE);
         if (Files.exists(vote) && !isWholeVote(vote)) {

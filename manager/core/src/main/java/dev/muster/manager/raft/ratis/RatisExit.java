@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import org.apache.ratis.util.ExitUtils;
 
@@ -7,11 +7,11 @@ import org.apache.ratis.util.ExitUtils;
  * process, including ours, throws an uncaught exception. The daemon looks after the host's containers and is the
  * operator's way in, so a library must not decide to end it.
  */
-final class RatisExit {
+public final class RatisExit {
     private RatisExit() {}
 
     /** From now on, Ratis throws instead. Changes nothing when called again. */
-    static void forbid() {
+    public static void forbid() {
         var handler = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         ExitUtils.setTerminateOnUncaughtException(false);

@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class AnnouncingRpc implements RpcType {
          * Announces the current commit index to the followers. A follower may miss it while another message is being
          * sent to it.
          */
-        void announceCommitted() {
+        public void announceCommitted() {
             List<LogAppender> now;
             synchronized (appenders) {
                 now = List.copyOf(appenders);

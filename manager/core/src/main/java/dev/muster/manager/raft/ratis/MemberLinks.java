@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param division this member's part of the group
  */
-record MemberLinks(RaftServer.Division division) {
+public record MemberLinks(RaftServer.Division division) {
     /** Connects to each other follower. Returns immediately. */
-    void keep() {
+    public void keep() {
         var leader = division.getInfo().getLeaderId();
         if (division.getInfo().isLeader()) {
             return;
@@ -37,7 +37,7 @@ record MemberLinks(RaftServer.Division division) {
      *
      * @param heard called once, within seconds, with whether the member answered
      */
-    void ask(RaftPeerId other, Consumer<Boolean> heard) {
+    public void ask(RaftPeerId other, Consumer<Boolean> heard) {
         var group = RaftGroupIdProto.newBuilder()
                 .setId(division.getGroup().getGroupId().toByteString());
         var question = ReadIndexRequestProto.newBuilder()

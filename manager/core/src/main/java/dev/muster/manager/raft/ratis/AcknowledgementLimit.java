@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  *
  * @param member the state machine of the member that answers
  */
-record AcknowledgementLimit(BaseStateMachine member) implements ServerInterceptor {
+public record AcknowledgementLimit(BaseStateMachine member) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

@@ -1,5 +1,6 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
+import dev.muster.manager.raft.disk.GroupDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  * @param member the state machine of the member that answers
  * @param group the group's directory
  */
-record DurableAnswers(BaseStateMachine member, Path group) implements ServerInterceptor {
+public record DurableAnswers(BaseStateMachine member, Path group) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

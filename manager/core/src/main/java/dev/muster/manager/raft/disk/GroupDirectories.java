@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.disk;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -15,7 +15,7 @@ import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
  * Where a manager's directory holds the logs of its groups: one directory for each epoch of the cluster, of which the
  * newest counts and the others are about to be deleted.
  */
-final class GroupDirectories {
+public final class GroupDirectories {
     private static final String LOG_DIRECTORY = "log";
     private static final int RADIX = 36;
 
@@ -26,38 +26,38 @@ final class GroupDirectories {
      * different id. So managers of an older epoch, which may come back at any time, get no vote and no entry from those
      * of the newer one.
      */
-    static RaftGroupId groupId(String clusterId, long epoch) {
+    public static RaftGroupId groupId(String clusterId, long epoch) {
         var bits = new BigInteger(clusterId, RADIX);
         return RaftGroupId.valueOf(new UUID(bits.shiftRight(Long.SIZE).longValue(), bits.longValue() ^ epoch));
     }
 
     /** The storage directory that Ratis is given. Ratis starts every group in it, so it holds only one. */
-    static Path storage(Path directory, long epoch) {
+    public static Path storage(Path directory, long epoch) {
         return directory.resolve(epoch == 0 ? LOG_DIRECTORY : LOG_DIRECTORY + "-" + Long.toUnsignedString(epoch));
     }
 
     /** The group's own directory: {@code current} with the log and {@code sm} with the snapshots. */
-    static Path group(Path directory, String clusterId, long epoch) {
+    public static Path group(Path directory, String clusterId, long epoch) {
         return storage(directory, epoch)
                 .resolve(groupId(clusterId, epoch).getUuid().toString());
     }
 
-    static Path log(Path group) {
+    public static Path log(Path group) {
         return group.resolve("current");
     }
 
-    static Path snapshots(Path group) {
+    public static Path snapshots(Path group) {
         return group.resolve("sm");
     }
 
     /** Puts Ratis' renames on the disk: of term and vote, of the members, and of the directory of snapshots. */
-    static void sync(Path group) throws IOException {
+    public static void sync(Path group) throws IOException {
         PrivateFiles.sync(log(group));
         PrivateFiles.sync(group);
     }
 
     /** Deletes what other epochs have left, and the temporary group "rehearsal" of earlier versions. */
-    static void deleteOthers(Path directory, long epoch) throws IOException {
+    public static void deleteOthers(Path directory, long epoch) throws IOException {
         var own = storage(directory, epoch);
         try (var found = Files.newDirectoryStream(
                 directory,
@@ -68,7 +68,7 @@ final class GroupDirectories {
         }
     }
 
-    static void delete(Path tree) throws IOException {
+    public static void delete(Path tree) throws IOException {
         try (var found = Files.walk(tree)) {
             for (var path : found.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
@@ -77,7 +77,7 @@ final class GroupDirectories {
     }
 
     /** The log's segments, oldest first. */
-    static List<LogSegmentPath> segments(Path log) throws IOException {
+    public static List<LogSegmentPath> segments(Path log) throws IOException {
         var segments = new ArrayList<LogSegmentPath>();
         try (var files = Files.newDirectoryStream(log)) {
             for (var file : files) {

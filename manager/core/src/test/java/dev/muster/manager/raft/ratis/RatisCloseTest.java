@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import dev.muster.metrics.Histograms;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,7 +34,7 @@ public final class RatisMeters extends MetricRegistries {
     private final Map<MetricRegistryInfo, RatisMetricRegistry> registries = new ConcurrentHashMap<>();
 
     /** Sends a member's metrics to this registry. Call it before the member is created. */
-    static void send(String member, MeterRegistry meters) {
+    public static void send(String member, MeterRegistry meters) {
         // A class path may have another registry before this one: then there is no such figure.
         if (MetricRegistries.global() instanceof RatisMeters own) {
             own.members.put(member, meters);

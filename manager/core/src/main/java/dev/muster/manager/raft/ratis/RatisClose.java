@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.WARNING;
@@ -15,7 +15,7 @@ import java.util.concurrent.FutureTask;
  * closes its log under a lock, and waits there for a thread that needs the same lock. All acknowledged entries are on
  * the disk by then.
  */
-final class RatisClose {
+public final class RatisClose {
     private static final System.Logger LOG = System.getLogger(RatisClose.class.getName());
 
     private RatisClose() {}
@@ -26,7 +26,7 @@ final class RatisClose {
      * @param member the member's name, with which the names of Ratis' threads begin
      * @param patience the time after which the waiting thread is interrupted, which lets it go on
      */
-    static void close(Closeable server, String member, Duration patience) throws IOException {
+    public static void close(Closeable server, String member, Duration patience) throws IOException {
         var closing = new FutureTask<Void>(() -> {
             server.close();
             return null;

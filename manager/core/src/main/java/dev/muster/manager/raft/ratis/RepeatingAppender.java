@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the leader's log to one follower, and repeats the last entry if its acknowledgement is missing. Ratis learns
  * what a follower has only from the answers to entries, not from heartbeats. After a broken connection it would wait
- * for the next entry, while {@link ProposalQueue} holds that entry back until the earlier ones are committed. One
+ * for the next entry, while {@code ProposalQueue} holds that entry back until the earlier ones are committed. One
  * thread makes the requests.
  */
 final class RepeatingAppender extends GrpcLogAppender {

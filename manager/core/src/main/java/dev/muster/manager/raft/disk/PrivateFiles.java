@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Files and directories that only their owner may read, replaced whole and durably. */
-final class PrivateFiles {
+public final class PrivateFiles {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final FileAttribute<?> FILE = PosixFilePermissions.asFileAttribute(OWNER_ONLY);
     private static final FileAttribute<?> DIRECTORY =
@@ -23,18 +23,18 @@ final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    static void createDirectories(Path directory) throws IOException {
+    public static void createDirectories(Path directory) throws IOException {
         Files.createDirectories(directory, DIRECTORY);
     }
 
     /** Opens a new, empty file for writing, in place of one of that name. */
-    static FileChannel create(Path file) throws IOException {
+    public static FileChannel create(Path file) throws IOException {
         Files.deleteIfExists(file);
         return FileChannel.open(file, EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), FILE);
     }
 
     /** Replaces the file's content: after a crash it is the old or the new, never a mixture. */
-    static void replace(Path file, byte[] content) throws IOException {
+    public static void replace(Path file, byte[] content) throws IOException {
         var beside = file.resolveSibling(file.getFileName() + ".new");
         try (var channel = create(beside)) {
             var buffer = ByteBuffer.wrap(content);
@@ -47,19 +47,19 @@ final class PrivateFiles {
     }
 
     /** Renames a file whose content is on the disk, and syncs the new name to the disk too. */
-    static void move(Path from, Path to) throws IOException {
+    public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         sync(Objects.requireNonNull(to.getParent()));
     }
 
-    static void delete(Path file) throws IOException {
+    public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
             sync(Objects.requireNonNull(file.getParent()));
         }
     }
 
     /** Puts a file's content, or the names in a directory, on the disk. */
-    static void sync(Path path) throws IOException {
+    public static void sync(Path path) throws IOException {
         try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -10,18 +10,18 @@ import org.apache.ratis.util.LifeCycle;
  * the log, tells nobody, and keeps the port open. It also closes a member that has left the group, which is no failure.
  * One thread, which ends before Muster closes the member.
  */
-final class ClosedMemberCheck {
+public final class ClosedMemberCheck {
     private final RaftServer.Division division;
     private final Consumer<IOException> failed;
     private boolean wasMember;
     private boolean reported;
 
-    ClosedMemberCheck(RaftServer.Division division, Consumer<IOException> failed) {
+    public ClosedMemberCheck(RaftServer.Division division, Consumer<IOException> failed) {
         this.division = division;
         this.failed = failed;
     }
 
-    void run() {
+    public void run() {
         var state = division.getInfo().getLifeCycleState();
         boolean member = division.getRaftConf().getCurrentPeers().stream()
                 .anyMatch(peer -> peer.getId().equals(division.getId()));

@@ -1,7 +1,8 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.manager.raft.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * only logs an error about that. No snapshot is taken, and so no log is purged, before the newest members are stored
  * here. Any thread.
  */
-final class KeptMembers {
+public final class KeptMembers {
     private static final System.Logger LOG = System.getLogger(KeptMembers.class.getName());
     private static final String NAME = "members-kept";
 
@@ -27,12 +28,12 @@ final class KeptMembers {
     /**
      * @param group the group's directory
      */
-    KeptMembers(Path group) {
+    public KeptMembers(Path group) {
         this.file = group.resolve(NAME);
     }
 
     /** Notes the members that were committed, on the disk if there is room. */
-    synchronized void changed(long term, long index, RaftConfigurationProto members) {
+    public synchronized void changed(long term, long index, RaftConfigurationProto members) {
         unwritten = LogEntryProto.newBuilder()
                 .setTerm(term)
                 .setIndex(index)
@@ -42,7 +43,7 @@ final class KeptMembers {
     }
 
     /** Whether the newest members are on the disk, after another attempt if they were not. */
-    synchronized boolean areOnDisk() {
+    public synchronized boolean areOnDisk() {
         var members = unwritten;
         if (members == null) {
             return true;

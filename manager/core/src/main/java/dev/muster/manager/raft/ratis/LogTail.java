@@ -1,4 +1,4 @@
-package dev.muster.manager.raft;
+package dev.muster.manager.raft.ratis;
 
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * was synced is whole. A damaged entry that is directly followed by an intact one was once intact itself; in that case
  * the repair is refused.
  */
-final class LogTail {
+public final class LogTail {
     private static final System.Logger LOG = System.getLogger(LogTail.class.getName());
 
     /** Ratis' segment: this header, then for each entry its length as a varint, its bytes, and their CRC-32C. */
@@ -31,7 +31,7 @@ final class LogTail {
     private LogTail() {}
 
     /** Repairs the segment that was being written, if there is one in the directory. */
-    static void repair(Path directory) throws IOException {
+    public static void repair(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
