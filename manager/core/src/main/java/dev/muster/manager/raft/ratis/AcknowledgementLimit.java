@@ -11,10 +11,13 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
- * Limits a follower's acknowledgements to what is on its disk. Ratis acknowledges an entry immediately if it arrives a
- * second time on a new stream, even while the first copy waits for its sync, or for the truncation of
- * the entries that it replaces. The leader asks again for the rest: see
+ * Limits a follower's acknowledgements to what is on its disk. The leader asks again for the rest: see
  * {@link RepeatingAppender}. Any thread.
+ *
+ * <p>Fault of Ratis 3.3.0: it acknowledges an entry immediately if it arrives a second time on a new stream, even while
+ * the first copy waits for its sync, or for the truncation of the entries that it replaces.
+ *
+ * <p>Test: {@code AcknowledgementsTest.entriesThatComeAgainOnANewStreamAreAcknowledgedOnlyAsFarAsTheyAreStored}.
  *
  * @param member the state machine of the member that answers
  */

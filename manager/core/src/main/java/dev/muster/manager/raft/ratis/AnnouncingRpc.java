@@ -13,9 +13,13 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Ratis' gRPC transport, extended to announce commits to followers when a caller waits for them. Ratis itself announces
- * a commit with the next entry, or half an election timeout later. It sends the log with {@link RepeatingAppender}. Public with a constructor, because Ratis
- * instantiates it by class name.
+ * Ratis' gRPC transport, extended to announce commits to followers when a caller waits for them. It sends the log with
+ * {@link RepeatingAppender}. Ratis instantiates it by class name.
+ *
+ * <p>Fault of Ratis 3.3.0: it announces a commit only with the next entry, or half an election timeout later, so a read
+ * on a follower waits that long.
+ *
+ * <p>Test: none, because the fault costs only time.
  */
 public final class AnnouncingRpc implements RpcType {
     @Override

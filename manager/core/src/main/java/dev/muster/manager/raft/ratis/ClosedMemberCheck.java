@@ -6,9 +6,13 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Reports a member that Ratis has closed by itself. Ratis does that after an unexpected error while it writes or applies
- * the log, tells nobody, and keeps the port open. It also closes a member that has left the group, which is no failure.
- * One thread, which ends before Muster closes the member.
+ * Reports a member that Ratis has closed by itself, unless it has left the group. One thread, which ends before Muster
+ * closes the member.
+ *
+ * <p>Fault of Ratis 3.3.0: after an unexpected error while it writes or applies the log, it closes the member, tells
+ * nobody, and keeps the port open.
+ *
+ * <p>Test: {@code InterruptedMemberTest.aMemberThatRatisClosesIsReportedAndStartsAgain}.
  */
 public final class ClosedMemberCheck {
     private final RaftServer.Division division;

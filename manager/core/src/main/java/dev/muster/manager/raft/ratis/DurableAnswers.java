@@ -16,9 +16,13 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
- * Puts votes and received snapshots on the disk before they are answered: Ratis renames their files into place, and
- * does not sync the directories. A new transfer of a snapshot first deletes the earlier ones. If the disk fails, the
- * call fails. Any thread.
+ * Puts votes and received snapshots on the disk before they are answered. A new transfer of a snapshot first deletes
+ * the earlier ones. If the disk fails, the call fails. Any thread.
+ *
+ * <p>Fault of Ratis 3.3.0: it renames the files of votes and snapshots into place, and does not sync the directories,
+ * so a power cut can undo what it has answered.
+ *
+ * <p>Test: {@code PowerCutTest.theTermOfALeaderAndAVoteAreOnTheDiskWhenTheyAreAnswered}.
  *
  * @param member the state machine of the member that answers
  * @param group the group's directory

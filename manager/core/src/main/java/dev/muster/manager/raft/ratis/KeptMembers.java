@@ -14,9 +14,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.jspecify.annotations.Nullable;
 
 /**
- * A second copy of the group's members on the disk. Ratis' own file is empty after a change on a full disk, and Ratis
- * only logs an error about that. No snapshot is taken, and so no log is purged, before the newest members are stored
- * here. Any thread.
+ * A second copy of the group's members on the disk, from which {@link RaftMeta} restores them. No snapshot is taken,
+ * and so no log is purged, before the newest members are stored here. Any thread.
+ *
+ * <p>Fault of Ratis 3.3.0: its own file of members is empty after a change on a full disk, and it only logs an error
+ * about that.
+ *
+ * <p>Test: {@code RaftMetaTest} shows the repair, not the fault.
  */
 public final class KeptMembers {
     private static final System.Logger LOG = System.getLogger(KeptMembers.class.getName());

@@ -13,11 +13,14 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Cuts off what a crash left half written at the end of the log. Ratis writes zeros ahead of its entries and gives up
- * on an entry whose checksum is wrong, so a process that is killed in the middle of a write, or a full disk, would keep
- * it from ever starting again. Nothing that was acknowledged is cut: an entry is acknowledged after a sync, and what
- * was synced is whole. A damaged entry that is directly followed by an intact one was once intact itself; in that case
- * the repair is refused.
+ * Cuts off what a crash left half written at the end of the log. Nothing that was acknowledged is cut: an entry is
+ * acknowledged after a sync, and what was synced is whole. A damaged entry that is directly followed by an intact one
+ * was once intact itself; in that case the repair is refused.
+ *
+ * <p>Fault of Ratis 3.3.0: it gives up on a last entry whose checksum is wrong, so it never starts again after a kill
+ * or a full disk in the middle of a write.
+ *
+ * <p>Test: {@code RaftNodeTest.startsAfterACrashInTheMiddleOfAWrite}.
  */
 public final class LogTail {
     private static final System.Logger LOG = System.getLogger(LogTail.class.getName());

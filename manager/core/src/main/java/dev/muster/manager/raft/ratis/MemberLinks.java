@@ -12,9 +12,13 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps connections open between followers. Ratis opens them only when one of the two asks for a vote, and the election
- * then waits for the handshakes. Also, after failures gRPC waits up to two minutes before it retries, and in that time
- * a member that has come back is not asked. Any thread.
+ * Keeps connections open between followers, and pings other members. Any thread.
+ *
+ * <p>Fault of Ratis 3.3.0: followers connect only when one of them asks for a vote, so an election waits for the
+ * handshakes. After failures its gRPC waits up to two minutes before it retries, and in that time a member that has
+ * come back is not asked.
+ *
+ * <p>Test: none, because the fault costs only time. {@code RaftGroupTest} covers the ping.
  *
  * @param division this member's part of the group
  */

@@ -7,8 +7,12 @@ import java.util.concurrent.ExecutionException;
 import org.apache.ratis.statemachine.StateMachine;
 
 /**
- * The truncations of the log that Ratis' writer has not finished. Until it has, the flush index counts entries of a
- * deposed leader, while the new entries are only in memory. Any thread.
+ * The truncations of the log that Ratis' writer has not finished, for {@link AcknowledgementLimit}. Any thread.
+ *
+ * <p>Fault of Ratis 3.3.0: until a truncation is finished, its flush index counts entries of a deposed leader, while
+ * the new entries are only in memory.
+ *
+ * <p>Test: {@code PowerCutTest.aRepeatedEntryIsNotAcknowledgedWhileTheDiskHasTheOneThatItReplaces}.
  */
 public final class PendingTruncations implements StateMachine.DataApi {
     /** At most as many as the writer's queue holds. */

@@ -15,9 +15,11 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * Repairs the two small files beside the log before Ratis starts: term and vote, and the members. Ratis replaces each
- * by renaming a temporary file. On a full disk it renames the empty temporary file over the good one, and would never
- * start again. One thread, while Ratis does not run.
+ * Repairs the two small files beside the log: term and vote, and the members. One thread, while Ratis does not run.
+ *
+ * <p>Fault of Ratis 3.3.0: on a full disk it renames an empty temporary file over the good one, and never starts again.
+ *
+ * <p>Test: {@code FullDiskTest.aVoteForWhichThereIsNoRoomLeavesAManagerThatStartsAgain}.
  */
 public final class RaftMeta {
     private static final System.Logger LOG = System.getLogger(RaftMeta.class.getName());

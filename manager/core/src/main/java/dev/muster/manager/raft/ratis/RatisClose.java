@@ -11,9 +11,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Closes Ratis in bounded time. Ratis 3.3 can deadlock if a new leader's first entry arrives during the close: it
- * closes its log under a lock, and waits there for a thread that needs the same lock. All acknowledged entries are on
- * the disk by then.
+ * Closes Ratis in bounded time. All acknowledged entries are on the disk by then.
+ *
+ * <p>Fault of Ratis 3.3.0: it can deadlock if a new leader's first entry arrives during the close. It closes its log
+ * under a lock, and waits there for a thread that needs the same lock.
+ *
+ * <p>Test: {@code RatisCloseTest}, with an imitation of the deadlock.
  */
 public final class RatisClose {
     private static final System.Logger LOG = System.getLogger(RatisClose.class.getName());

@@ -3,9 +3,12 @@ package dev.muster.manager.raft.ratis;
 import org.apache.ratis.util.ExitUtils;
 
 /**
- * Keeps Ratis from ending the process. Ratis does that when it cannot bind its port, and when any thread of the
- * process, including ours, throws an uncaught exception. The daemon looks after the host's containers and is the
- * operator's way in, so a library must not decide to end it.
+ * Keeps Ratis from ending the process, which also runs the host's containers and answers the operator.
+ *
+ * <p>Fault of Ratis 3.3.0: it exits when it cannot bind its port, and when any thread of the process, including ours,
+ * throws an uncaught exception.
+ *
+ * <p>Test: {@code RatisExitTest}.
  */
 public final class RatisExit {
     private RatisExit() {}

@@ -19,9 +19,13 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Receives Ratis' metrics, and keeps the only one that is not available elsewhere: the duration of log syncs. Ratis
- * finds this class by {@code ServiceLoader} and uses one instance for all members in the process; each member registers
- * where its own metrics go. Any thread.
+ * Receives Ratis' metrics, and keeps only the duration of log syncs. Ratis finds this class through
+ * {@code META-INF/services} and uses one instance for all members in the process; each member registers where its own metrics
+ * go. Any thread.
+ *
+ * <p>Fault of Ratis 3.3.0: it reports that duration only to a global registry, under internal names.
+ *
+ * <p>Test: {@code RatisMetersTest}.
  */
 public final class RatisMeters extends MetricRegistries {
     private static final String LOG = "log_worker";

@@ -11,10 +11,15 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 
 /**
- * The files of snapshots that a leader sends. Ratis writes each transfer into a new directory below {@code tmp}. Then it
- * renames {@code sm} to {@code sm.tmpDATE}, renames the new directory to {@code sm}, and deletes the old log. It syncs
- * none of this, and removes nothing that a broken transfer leaves. Call these methods under the member's lock, or while
- * it does not run.
+ * The files of snapshots that a leader sends. Ratis writes each transfer into a new directory below {@code tmp}. Then
+ * it renames {@code sm} to {@code sm.tmpDATE}, renames the new directory to {@code sm}, and deletes the old log. Call
+ * these methods under the member's lock, or while it does not run.
+ *
+ * <p>Fault of Ratis 3.3.0: it syncs none of this, does not recover from a crash between the steps, and removes nothing
+ * that a broken transfer leaves.
+ *
+ * <p>Test: {@code InterruptedMemberTest}, and
+ * {@code PowerCutTest.aManagerThatJoinsStartsFromItsDiskOfAnyMomentWithAllThatItAcknowledged}.
  */
 public final class ReceivedSnapshots {
     /** Followed by the first index. A closed segment is log_FIRST-LAST. */

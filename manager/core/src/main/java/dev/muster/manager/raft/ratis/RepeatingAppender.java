@@ -10,10 +10,13 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the leader's log to one follower, and repeats the last entry if its acknowledgement is missing. Ratis learns
- * what a follower has only from the answers to entries, not from heartbeats. After a broken connection it would wait
- * for the next entry, while {@code ProposalQueue} holds that entry back until the earlier ones are committed. One
- * thread makes the requests.
+ * Sends the leader's log to one follower, and repeats the last entry if its acknowledgement is missing. One thread
+ * makes the requests.
+ *
+ * <p>Fault of Ratis 3.3.0: it learns what a follower has only from the answers to entries, not from heartbeats. After a
+ * broken connection it waits for the next entry, which Muster holds back until the earlier ones are committed.
+ *
+ * <p>Test: {@code AcknowledgementsTest.anEntryIsCommittedAlthoughItsAcknowledgementWasLost}.
  */
 final class RepeatingAppender extends GrpcLogAppender {
     private Timestamp entriesSent = Timestamp.currentTime();
