@@ -41,11 +41,11 @@ final class ForeignFirewalls implements AutoCloseable {
     }
 
     /** Opens or logs the firewalls that have appeared or changed since the last check. */
-    void look(List<Integer> udpPorts) {
-        if (!rules.moved() && udpPorts.equals(tunnelPorts)) {
+    void check(List<Integer> udpPorts) {
+        if (!rules.changed() && udpPorts.equals(tunnelPorts)) {
             return;
         }
-        rules.settle();
+        rules.markSeen();
         tunnelPorts = udpPorts;
         var findings = new ArrayList<PreflightFinding>();
         var open = new ArrayList<String>();

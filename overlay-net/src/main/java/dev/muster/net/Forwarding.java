@@ -53,7 +53,7 @@ final class Forwarding implements AutoCloseable {
     }
 
     /** Returns true if the table was wrong. */
-    boolean mend() {
+    boolean repair() {
         enable(Version.V4);
         return table != null && table.check();
     }

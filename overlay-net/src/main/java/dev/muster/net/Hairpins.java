@@ -30,7 +30,7 @@ final class Hairpins implements AutoCloseable {
      *
      * @throws NftablesException if the kernel refuses the table; all ports are isolated then
      */
-    void mend(Ipv4 gateway, Set<Ipv4> publishers) {
+    void repair(Ipv4 gateway, Set<Ipv4> publishers) {
         try {
             if (!publishers.isEmpty()) {
                 table.apply(new Mac(gateway));
@@ -52,7 +52,7 @@ final class Hairpins implements AutoCloseable {
         try {
             if (!publishers.equals(open)) {
                 open = publishers;
-                mend(gateway, publishers);
+                repair(gateway, publishers);
             }
         } catch (NftablesException e) {
             LOG.log(System.Logger.Level.DEBUG, "the next check tries again: {0}", e.getMessage());

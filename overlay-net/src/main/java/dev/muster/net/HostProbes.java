@@ -108,7 +108,7 @@ final class HostProbes implements AutoCloseable {
     }
 
     private void run(EchoSocket socket) {
-        var hearing = new HostLiveness();
+        var liveness = new HostLiveness();
         var unanswered = new HashSet<Ipv4>();
         try (socket) {
             while (!closed) {
@@ -121,18 +121,18 @@ final class HostProbes implements AutoCloseable {
                 unanswered.addAll(round.keySet());
                 unanswered.removeAll(answered);
                 answered.addAll(arpAnswers());
-                tell(hearing.round(asked, answered).stream().map(round::get).collect(Collectors.toSet()));
+                report(liveness.round(asked, answered).stream().map(round::get).collect(Collectors.toSet()));
                 while (targets.isEmpty() && silent.isEmpty() && !closed) {
                     LockSupport.park();
                 }
             }
         } catch (KernelException e) {
             LOG.log(System.Logger.Level.WARNING, "other hosts cannot be probed: " + e.getMessage());
-            tell(Set.of());
+            report(Set.of());
         }
     }
 
-    private void tell(Set<String> now) {
+    private void report(Set<String> now) {
         if (!closed && !now.equals(silent)) {
             silent = now;
             changed.run();

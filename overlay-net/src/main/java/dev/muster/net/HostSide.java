@@ -196,21 +196,21 @@ final class HostSide implements AutoCloseable {
      * @param held egress addresses of the sandboxes that are present
      * @return whether anything was wrong
      */
-    boolean mend(Set<Ipv4> held) {
+    boolean repair(Set<Ipv4> held) {
         boolean any = links.ensureEgress(egress, mtu);
-        lost = links.mendEgress(held);
+        lost = links.repairEgress(held);
         if (ingress != null) {
             any |= links.joinIngress(ingress.bridge());
         }
         boolean rewritten = table.check();
-        flows.mend(rewritten);
+        flows.repair(rewritten);
         any |= rewritten;
-        any |= forwarding.mend();
-        if (tracking.look()) {
+        any |= forwarding.repair();
+        if (tracking.check()) {
             apply();
         }
         if (programmed) {
-            firewalls.look(tunnelPorts());
+            firewalls.check(tunnelPorts());
         }
         return any;
     }
@@ -259,7 +259,7 @@ final class HostSide implements AutoCloseable {
         peers = hosts;
         if (encrypts != anyEncrypted) {
             encrypts = anyEncrypted;
-            firewalls.look(tunnelPorts());
+            firewalls.check(tunnelPorts());
         }
         programmed = true;
         balance();
@@ -336,8 +336,8 @@ final class HostSide implements AutoCloseable {
     }
 
     /** Repairs the way from containers to the host-mode ports of this host. */
-    void mendHairpins() {
-        hairpins.mend(gateway(), publishers());
+    void repairHairpins() {
+        hairpins.repair(gateway(), publishers());
     }
 
     private Set<Ipv4> publishers() {

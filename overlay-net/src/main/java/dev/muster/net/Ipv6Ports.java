@@ -25,7 +25,7 @@ final class Ipv6Ports implements AutoCloseable {
 
     private final OverlayConfig config;
     private final HostLinks links;
-    private final HostIpv6 twins;
+    private final HostIpv6 hostIpv6;
     private final Forwarding forwarding;
     private final PortFlows flows;
     private @Nullable HostTable table;
@@ -44,7 +44,7 @@ final class Ipv6Ports implements AutoCloseable {
         this.forwarding = forwarding;
         this.config = config;
         this.links = links;
-        this.twins = new HostIpv6(host, links.socket());
+        this.hostIpv6 = new HostIpv6(host, links.socket());
         this.flows = new PortFlows(host, links, true);
     }
 
@@ -66,12 +66,13 @@ final class Ipv6Ports implements AutoCloseable {
     }
 
     /** Notices a new IPv6 address of the host, and repairs differences. Returns true if the table was wrong. */
-    boolean mend() {
+    boolean repair() {
         var now = wanted;
         if (now == null) {
             return false;
         }
-        active = active || (config.permissions().contains(OverlayConfig.Permission.IPV6_PORTS) && twins.hostHasIpv6());
+        active = active
+                || (config.permissions().contains(OverlayConfig.Permission.IPV6_PORTS) && hostIpv6.hostHasIpv6());
         if (active) {
             enforce(now);
         }
@@ -79,7 +80,7 @@ final class Ipv6Ports implements AutoCloseable {
             remove();
         }
         boolean rewritten = table != null && table.check();
-        flows.mend(rewritten);
+        flows.repair(rewritten);
         return rewritten;
     }
 
@@ -96,15 +97,15 @@ final class Ipv6Ports implements AutoCloseable {
         var local = now.state.hostPorts().values().stream()
                 .map(HostTable.Target::address)
                 .collect(Collectors.toSet());
-        twins.connect(links.egressLink(), now.state.frame().egress(), local);
-        now.ingress.ifPresent(own -> twins.connect(links.ingressLink(), own, now.tasks));
+        hostIpv6.connect(links.egressLink(), now.state.frame().egress(), local);
+        now.ingress.ifPresent(own -> hostIpv6.connect(links.ingressLink(), own, now.tasks));
     }
 
     /** Removes what an earlier daemon has made. Forwarding stays on: other programs may need it by now. */
     void remove() {
-        if (twins.isConnected(links.egressLink()) || twins.isConnected(links.ingressLink())) {
-            twins.disconnect(links.egressLink());
-            twins.disconnect(links.ingressLink());
+        if (hostIpv6.isConnected(links.egressLink()) || hostIpv6.isConnected(links.ingressLink())) {
+            hostIpv6.disconnect(links.egressLink());
+            hostIpv6.disconnect(links.ingressLink());
             try (var left = openTable()) {
                 left.remove();
             }
@@ -112,7 +113,7 @@ final class Ipv6Ports implements AutoCloseable {
     }
 
     private HostTable openTable() {
-        return twins.host().call(() -> HostTable.openIpv6(HostSide.tableName(config.prefix())));
+        return hostIpv6.host().call(() -> HostTable.openIpv6(HostSide.tableName(config.prefix())));
     }
 
     @Override

@@ -227,11 +227,11 @@ final class LocalNetwork implements AutoCloseable {
      * @param host a socket in the namespace of the tunnel's socket
      * @return whether anything was wrong
      */
-    boolean mend(NetlinkSocket host) {
-        boolean any = bridge.mend(host);
+    boolean repair(NetlinkSocket host) {
+        boolean any = bridge.repair(host);
         var observed = bridge.observe();
         inForce = observed.forwarding();
-        router.ifPresent(Ipv6Router::doubt);
+        router.ifPresent(Ipv6Router::invalidate);
         any |= forward();
         var missing = new TreeSet<>(local);
         missing.removeAll(observed.plugged());
@@ -244,11 +244,11 @@ final class LocalNetwork implements AutoCloseable {
         }
         for (var table : vips) {
             if (table.check()) {
-                flows.doubt();
+                flows.invalidate();
                 any = true;
             }
         }
-        if (flows.doubted()) {
+        if (flows.stale()) {
             flows.follow(tables, balance);
         }
         return any;
@@ -281,7 +281,7 @@ final class LocalNetwork implements AutoCloseable {
     private void translate() {
         for (var table : vips) {
             if (table.apply(new VipTable.State(tables.nodeAddress().address(), balance, Set.copyOf(local)))) {
-                flows.doubt();
+                flows.invalidate();
             }
         }
     }

@@ -214,14 +214,14 @@ final class LocalNetworks implements AutoCloseable {
     }
 
     /** The periodic checks. Each one repairs its part. */
-    List<RepairLoop.Duty> duties() {
+    List<RepairLoop.Check> checks() {
         return networks.entrySet().stream()
-                .map(entry -> new RepairLoop.Duty(
+                .map(entry -> new RepairLoop.Check(
                         Part.ofNetwork(entry.getValue().tables()),
                         // It may have been removed meanwhile.
                         () -> get(entry.getKey())
                                 .filter(entry.getValue()::equals)
-                                .map(network -> network.mend(carrier(network.tables())))
+                                .map(network -> network.repair(carrier(network.tables())))
                                 .orElse(false)))
                 .toList();
     }

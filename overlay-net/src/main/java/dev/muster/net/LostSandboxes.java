@@ -11,23 +11,23 @@ import java.util.function.BiConsumer;
 final class LostSandboxes {
     static final String GONE = "its network is gone: files or mounts below the run directory have been removed";
 
-    private final Map<String, String> untold = new TreeMap<>();
+    private final Map<String, String> unreported = new TreeMap<>();
     private Optional<BiConsumer<String, String>> listener = Optional.empty();
 
     synchronized void add(String id, String why) {
-        untold.put(id, why);
-        tell();
+        unreported.put(id, why);
+        report();
     }
 
-    synchronized void hear(BiConsumer<String, String> next) {
+    synchronized void listen(BiConsumer<String, String> next) {
         listener = Optional.of(next);
-        tell();
+        report();
     }
 
-    private void tell() {
-        listener.ifPresent(hearer -> {
-            untold.forEach(hearer);
-            untold.clear();
+    private void report() {
+        listener.ifPresent(consumer -> {
+            unreported.forEach(consumer);
+            unreported.clear();
         });
     }
 }

@@ -47,9 +47,9 @@ public final class Overlay implements AutoCloseable {
     private final Sandboxes sandboxes;
     private final SandboxListeners listeners;
     private final DnsServer dns;
-    private final RepairLoop caretaker;
+    private final RepairLoop repairLoop;
     private final HostProbes probes;
-    private OverlayTables told = OverlayTables.EMPTY;
+    private OverlayTables desiredTables = OverlayTables.EMPTY;
     private boolean programmed;
     private boolean closed;
 
@@ -69,7 +69,7 @@ public final class Overlay implements AutoCloseable {
         this.networks = new LocalNetworks(config, pins, host, tunnels);
         this.listeners = new SandboxListeners(pins);
         var resolvers = new HostResolvers(config.resolvConf());
-        this.caretaker = new RepairLoop(lock, nanoClock, this::round, problems);
+        this.repairLoop = new RepairLoop(lock, nanoClock, this::round, problems);
         this.probes = new HostProbes(hostNamespace, host.links().ingressLink(), this::hostsChanged);
         this.dns = DnsServer.start(hostNamespace, nanoClock, random, resolvers::servers);
         this.sandboxes = new Sandboxes(config, host, networks, resolvers, dns, losses);
@@ -98,7 +98,7 @@ public final class Overlay implements AutoCloseable {
             try {
                 overlay.sandboxes.adopt();
                 overlay.tunnels.start();
-                overlay.caretaker.start();
+                overlay.repairLoop.start();
                 return overlay;
             } catch (RuntimeException e) {
                 overlay.close();
@@ -115,7 +115,7 @@ public final class Overlay implements AutoCloseable {
      */
     public void program(OverlayTables tables) {
         locked(() -> {
-            told = tables;
+            desiredTables = tables;
             var found = enforce().stream().map(NodeProblem::getMessage).toList();
             if (!found.isEmpty()) {
                 throw OverlayException.temporary("not all networks are in force: " + String.join("; ", found));
@@ -126,7 +126,7 @@ public final class Overlay implements AutoCloseable {
     private List<NodeProblem> enforce() {
         var found = new ArrayList<NodeProblem>();
         var silent = probes.silent();
-        var tables = told.avoiding(silent);
+        var tables = desiredTables.avoiding(silent);
         var indexed = NetworkTables.index(tables.networks(), tables.peers(), tables.endpoints(), tables.services());
         indexed.problems()
                 .forEach(why -> found.add(Part.of("the managers' tables").failed(why)));
@@ -146,9 +146,9 @@ public final class Overlay implements AutoCloseable {
                         desired.values().stream().filter(NetworkTables::ingress).toList()),
                 () -> host.program(networks.ingress(), networks.peers(), networks.anyEncrypted()));
         if (networks.takeAdopted() || !programmed) {
-            look(found);
+            check(found);
         }
-        sandboxes.welcome(found);
+        sandboxes.updateEntries(found);
         programmed = true;
         dns.names(networks.names());
         tolerate(
@@ -186,57 +186,59 @@ public final class Overlay implements AutoCloseable {
                 .build();
     }
 
-    /** The duties of the next round. They include another attempt at the tables, if the last one was incomplete. */
-    private List<RepairLoop.Duty> round() {
-        var duties = duties();
+    /** The checks of the next round. They include another attempt at the tables, if the last one was incomplete. */
+    private List<RepairLoop.Check> round() {
+        var checks = checks();
         if (programmed
-                && !(sandboxes.welcomed() && problems.of(Problems.Source.TABLES).isEmpty())) {
-            duties.add(new RepairLoop.Duty(Part.ofHost("networks"), () -> {
+                && !(sandboxes.entriesUpdated()
+                        && problems.of(Problems.Source.TABLES).isEmpty())) {
+            checks.add(new RepairLoop.Check(Part.ofHost("networks"), () -> {
                 enforce();
                 return false;
             }));
         }
-        return duties;
+        return checks;
     }
 
     /** The periodic checks. Each one repairs its part. */
-    private List<RepairLoop.Duty> duties() {
-        var duties = new ArrayList<>(networks.duties());
-        duties.add(new RepairLoop.Duty(
-                Part.ofHost("the host's links and rules"), () -> host.mend(sandboxes.egressAddresses())));
-        duties.add(new RepairLoop.Duty(Part.of("host-mode ports for this node's containers"), () -> {
-            host.mendHairpins();
+    private List<RepairLoop.Check> checks() {
+        var checks = new ArrayList<>(networks.checks());
+        checks.add(new RepairLoop.Check(
+                Part.ofHost("the host's links and rules"), () -> host.repair(sandboxes.egressAddresses())));
+        checks.add(new RepairLoop.Check(Part.of("host-mode ports for this node's containers"), () -> {
+            host.repairHairpins();
             return false;
         }));
-        duties.add(new RepairLoop.Duty(LocalNetworks.encryption(networks.tables()), tunnels::mend));
-        duties.addAll(sandboxes.duties());
-        duties.add(new RepairLoop.Duty(Part.of("ports over IPv6"), this::mendIpv6));
-        duties.add(new RepairLoop.Duty(Part.of("leftovers"), () -> {
+        checks.add(new RepairLoop.Check(LocalNetworks.encryption(networks.tables()), tunnels::repair));
+        checks.addAll(sandboxes.checks());
+        checks.add(new RepairLoop.Check(Part.of("ports over IPv6"), this::repairIpv6));
+        checks.add(new RepairLoop.Check(Part.of("leftovers"), () -> {
             networks.sweep();
             host.sweep(sandboxes.egressAddresses());
             return false;
         }));
-        return duties;
+        return checks;
     }
 
-    private boolean mendIpv6() {
+    private boolean repairIpv6() {
         boolean before = host.ipv6().active();
         try {
-            return host.ipv6().mend();
+            return host.ipv6().repair();
         } finally {
             if (host.ipv6().active() != before) {
-                sandboxes.welcome(new ArrayList<>());
+                sandboxes.updateEntries(new ArrayList<>());
             }
         }
     }
 
     /** Runs all checks now. Failed repairs are retried later. */
-    void look() {
-        locked(() -> look(new ArrayList<>()));
+    void check() {
+        locked(() -> check(new ArrayList<>()));
     }
 
-    private void look(List<NodeProblem> found) {
-        duties().forEach(duty -> attempt(found, duty.part(), () -> duty.look().run()));
+    private void check(List<NodeProblem> found) {
+        checks().forEach(check ->
+                attempt(found, check.part(), () -> check.repair().run()));
     }
 
     /**
@@ -246,7 +248,7 @@ public final class Overlay implements AutoCloseable {
      * @param listener gets the sandbox's id and the reason; it must return quickly and must not call the overlay
      */
     public void whenLost(BiConsumer<String, String> listener) {
-        losses.hear(listener);
+        losses.listen(listener);
     }
 
     /**
@@ -271,7 +273,7 @@ public final class Overlay implements AutoCloseable {
                     LOG.log(
                             System.Logger.Level.WARNING,
                             "checking the networks before trying again: " + e.getMessage());
-                    look();
+                    check();
                     return sandboxes.build(spec);
                 }
             });
@@ -356,7 +358,7 @@ public final class Overlay implements AutoCloseable {
         locked(() -> {
             closed = true;
             probes.close();
-            caretaker.close();
+            repairLoop.close();
             dns.close();
             listeners.close();
             networks.close();

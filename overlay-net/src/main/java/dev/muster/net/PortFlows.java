@@ -30,7 +30,7 @@ final class PortFlows {
     private final boolean ipv6;
     private Ports inForce = new Ports(new UdpTargets<>(Map.of(), Set.of()), Map.of(), List.of());
     private @Nullable Ports wanted;
-    private boolean doubted;
+    private boolean stale;
 
     /**
      * The published UDP ports, by number.
@@ -99,23 +99,23 @@ final class PortFlows {
         udp(state.addressed()).forEach((port, address) -> addressed.put(port, InetAddress.ofLiteral(address)));
         var subnets = Stream.concat(Stream.of(state.frame().egress()), now.ingress().stream());
         wanted = new Ports(new UdpTargets<>(udp(targets), now.stopping()), addressed, subnets.toList());
-        mend(rewritten);
+        repair(rewritten);
     }
 
     /** Finishes what {@link #follow} could not, and starts again if the rules had to be rewritten. */
-    void mend(boolean rewritten) {
+    void repair(boolean rewritten) {
         var next = wanted;
-        doubted |= rewritten;
+        stale |= rewritten;
         if (next == null) {
             return;
         }
         boolean any = !next.udp.targets().isEmpty() || !inForce.udp.targets().isEmpty();
-        doubted |= next.udp.outdates(inForce.udp) || !next.addressed.equals(inForce.addressed);
-        if (any && doubted) {
+        stale |= next.udp.outdates(inForce.udp) || !next.addressed.equals(inForce.addressed);
+        if (any && stale) {
             var own = links.addresses(ipv6);
             host.call(() -> Connections.forgetDatagrams(ipv6, flow -> next.isStale(flow, own)));
         }
-        doubted = false;
+        stale = false;
         inForce = next;
     }
 

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 
 /**
  * Checks every few seconds that links and rules are intact, and repairs them. Administrators restart firewalls and
- * delete links that they do not know. Each duty takes the lock separately, so a starting container waits for at most
- * one duty.
+ * delete links that they do not know. Each check takes the lock separately, so a starting container waits for at most
+ * one check.
  */
 final class RepairLoop implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RepairLoop.class.getName());
@@ -33,7 +33,7 @@ final class RepairLoop implements AutoCloseable {
     private final ReentrantLock lock;
     private final Condition closing;
     private final LongSupplier nanoClock;
-    private final Supplier<List<Duty>> duties;
+    private final Supplier<List<Check>> checks;
     private final Problems problems;
 
     /** For each part, the number of failed rounds in a row. */
@@ -44,46 +44,46 @@ final class RepairLoop implements AutoCloseable {
     /**
      * One part to check.
      *
-     * @param hopeless gets the reason when the repair has failed for {@link #ROUNDS} rounds in a row, and again after
+     * @param onRepeatedFailure gets the reason when the repair has failed for {@link #ROUNDS} rounds in a row, and again after
      *     as many more
      */
-    record Duty(Part part, Look look, Consumer<String> hopeless) {
-        Duty(Part part, Look look) {
-            this(part, look, why -> {});
+    record Check(Part part, Repair repair, Consumer<String> onRepeatedFailure) {
+        Check(Part part, Repair repair) {
+            this(part, repair, why -> {});
         }
     }
 
     /** Checks and repairs one part. Returns true if anything was wrong. */
     @FunctionalInterface
-    interface Look {
+    interface Repair {
         boolean run();
     }
 
-    /** @param duties called under the lock, before each round */
-    RepairLoop(ReentrantLock lock, LongSupplier nanoClock, Supplier<List<Duty>> duties, Problems problems) {
+    /** @param checks called under the lock, before each round */
+    RepairLoop(ReentrantLock lock, LongSupplier nanoClock, Supplier<List<Check>> checks, Problems problems) {
         this.problems = problems;
         this.lock = lock;
         this.closing = lock.newCondition();
         this.nanoClock = nanoClock;
-        this.duties = duties;
+        this.checks = checks;
     }
 
     void start() {
-        Thread.ofVirtual().name("network-caretaker").start(this::run);
+        Thread.ofVirtual().name("network-repair").start(this::run);
     }
 
     private void run() {
         long pause = PAUSE.toNanos();
         try {
             while (true) {
-                List<Duty> round;
+                List<Check> round;
                 lock.lock();
                 try {
                     long left = pause;
                     while (left > 0 && !closed) {
                         left = closing.awaitNanos(left);
                     }
-                    round = closed ? List.of() : duties.get();
+                    round = closed ? List.of() : checks.get();
                 } finally {
                     lock.unlock();
                 }
@@ -111,20 +111,20 @@ final class RepairLoop implements AutoCloseable {
      * Runs a round and returns its duration in nanoseconds, without the time spent waiting for the lock. Empty once
      * this is closed.
      */
-    OptionalLong perform(List<Duty> round) {
+    OptionalLong perform(List<Check> round) {
         var failed = new HashMap<Part, Integer>();
         var found = new ArrayList<NodeProblem>();
         long worked = 0;
-        for (var duty : round) {
+        for (var check : round) {
             lock.lock();
             try {
                 if (closed) {
                     return OptionalLong.empty();
                 }
                 long start = nanoClock.getAsLong();
-                look(duty).ifPresent(why -> {
-                    found.add(duty.part.failed(why));
-                    failed.put(duty.part, failed(duty, why));
+                repair(check).ifPresent(why -> {
+                    found.add(check.part.failed(why));
+                    failed.put(check.part, failed(check, why));
                 });
                 worked += nanoClock.getAsLong() - start;
             } finally {
@@ -141,11 +141,11 @@ final class RepairLoop implements AutoCloseable {
         }
     }
 
-    /** Runs a duty, and returns the reason if the repair did not succeed. */
-    private Optional<String> look(Duty duty) {
+    /** Runs a check, and returns the reason if the repair did not succeed. */
+    private Optional<String> repair(Check check) {
         try {
-            if (duty.look.run()) {
-                LOG.log(System.Logger.Level.WARNING, "{0}: repaired a changed or missing part", duty.part.name());
+            if (check.repair.run()) {
+                LOG.log(System.Logger.Level.WARNING, "{0}: repaired a changed or missing part", check.part.name());
             }
             return Optional.empty();
         } catch (RuntimeException e) {
@@ -153,10 +153,10 @@ final class RepairLoop implements AutoCloseable {
         }
     }
 
-    private int failed(Duty duty, String why) {
-        int rounds = failures.getOrDefault(duty.part, 0) + 1;
+    private int failed(Check check, String why) {
+        int rounds = failures.getOrDefault(check.part, 0) + 1;
         if (rounds % ROUNDS == 0) {
-            duty.hopeless.accept(why);
+            check.onRepeatedFailure.accept(why);
         }
         return rounds;
     }

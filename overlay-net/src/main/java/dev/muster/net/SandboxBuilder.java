@@ -166,7 +166,7 @@ final class SandboxBuilder {
     /**
      * Recreates the links that a sandbox has lost. Returns true if there were any: its tables must then be rewritten.
      */
-    boolean mend(SandboxRecord record) {
+    boolean repair(SandboxRecord record) {
         var plugs = plugs(record);
         var lost = plugs.stream()
                 .filter(plug -> plug.network.lost(plug.address.address()))
@@ -221,14 +221,14 @@ final class SandboxBuilder {
     void rewrite(SandboxRecord record) {
         inside(
                 record,
-                SandboxTable.anew(
+                SandboxTable.rewrite(
                         record.dnsUdpPort(),
                         record.dnsTcpPort(),
                         ingress(plugs(record), record.egress(), record.zones())));
     }
 
     /** Tells a sandbox on the ingress network through which hosts clients come in. */
-    void welcome(SandboxRecord record) {
+    void updateEntries(SandboxRecord record) {
         ingress(plugs(record), record.egress(), record.zones())
                 .ifPresent(on -> inside(record, SandboxTable.entries(on.entries())));
     }

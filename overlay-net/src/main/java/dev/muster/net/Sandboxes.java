@@ -113,10 +113,10 @@ final class Sandboxes {
     }
 
     /** Tells the sandboxes about added and removed hosts. The first call rewrites all of their tables. */
-    void welcome(List<NodeProblem> problems) {
+    void updateEntries(List<NodeProblem> problems) {
         var current = Optional.of(new Entries(
                 networks.entries(), networks.meshHasIpv6(), host.ipv6().active()));
-        boolean news = !current.equals(entries);
+        boolean changed = !current.equals(entries);
         int before = problems.size();
         for (var record : reachable()) {
             attempt(problems, part(record), () -> {
@@ -124,8 +124,8 @@ final class Sandboxes {
                     builder.rewrite(record);
                     inherited.remove(record.spec().id());
                     answerIpv6(record);
-                } else if (news) {
-                    builder.welcome(record);
+                } else if (changed) {
+                    builder.updateEntries(record);
                     answerIpv6(record);
                 }
             });
@@ -133,8 +133,8 @@ final class Sandboxes {
         entries = problems.size() == before ? current : Optional.empty();
     }
 
-    /** Whether the last {@link #welcome} reached all sandboxes. */
-    boolean welcomed() {
+    /** Whether the last {@link #updateEntries} reached all sandboxes. */
+    boolean entriesUpdated() {
         return entries.isPresent();
     }
 
@@ -143,14 +143,14 @@ final class Sandboxes {
         tolerate("IPv6 for container " + record.spec().id(), () -> builder.answerIpv6(record));
     }
 
-    List<RepairLoop.Duty> duties() {
-        var duties = new ArrayList<RepairLoop.Duty>();
+    List<RepairLoop.Check> checks() {
+        var checks = new ArrayList<RepairLoop.Check>();
         for (var record : reachable()) {
             var id = record.spec().id();
-            duties.add(new RepairLoop.Duty(
-                    part(record), () -> mend(record), why -> losses.add(id, "its network cannot be mended: " + why)));
+            checks.add(new RepairLoop.Check(
+                    part(record), () -> repair(record), why -> losses.add(id, "its network cannot be mended: " + why)));
         }
-        return duties;
+        return checks;
     }
 
     private static Part part(SandboxRecord record) {
@@ -158,8 +158,8 @@ final class Sandboxes {
                 "links of container " + record.spec().id(), record.spec().id());
     }
 
-    private boolean mend(SandboxRecord record) {
-        if (!record.equals(sandboxes.get(record.spec().id())) || !builder.mend(record)) {
+    private boolean repair(SandboxRecord record) {
+        if (!record.equals(sandboxes.get(record.spec().id())) || !builder.repair(record)) {
             return false;
         }
         builder.rewrite(record);
@@ -226,7 +226,7 @@ final class Sandboxes {
         records.put(after);
         dns.drop(spec.id());
         adopt(spec.id(), after);
-        welcome(new ArrayList<>());
+        updateEntries(new ArrayList<>());
     }
 
     private Sandbox describe(SandboxRecord record) {

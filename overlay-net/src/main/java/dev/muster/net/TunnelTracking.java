@@ -24,7 +24,7 @@ final class TunnelTracking implements AutoCloseable {
     TunnelTracking(NetworkNamespace host) {
         this.host = host;
         this.rules = host.call(RulesetGeneration::open);
-        look(true);
+        check(true);
     }
 
     boolean needed() {
@@ -32,12 +32,12 @@ final class TunnelTracking implements AutoCloseable {
     }
 
     /** Looks for new firewalls. Returns true if tracking has just become necessary. */
-    boolean look() {
-        return !needed && look(rules.moved());
+    boolean check() {
+        return !needed && check(rules.changed());
     }
 
-    private boolean look(boolean rulesChanged) {
-        rules.settle();
+    private boolean check(boolean rulesChanged) {
+        rules.markSeen();
         needed = host.call(() -> hasLegacyTables() || (rulesChanged && ForeignChain.anySeesHostPackets()));
         return needed;
     }

@@ -23,11 +23,11 @@ final class VipFlows {
     }
 
     /** Notes that the rules may have been missing for a while. */
-    void doubt() {
+    void invalidate() {
         inForce = null;
     }
 
-    boolean doubted() {
+    boolean stale() {
         return inForce == null;
     }
 

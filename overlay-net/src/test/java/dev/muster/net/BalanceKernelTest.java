@@ -148,7 +148,7 @@ final class BalanceKernelTest {
         var near = cluster.attach("a", "near", List.of(ClusterTables.attachment("wide", "10.7.0.3/29")));
         cluster.traffic.serveTcp(
                 cluster.attach("b", "far", List.of(ClusterTables.attachment("wide", "10.5.0.3/28"))), 80, "far");
-        cluster.overlays.values().forEach(Overlay::look);
+        cluster.overlays.values().forEach(Overlay::check);
         assertThat(Traffic.ask(near, "10.5.0.3", 80)).isEqualTo("far 10.7.0.3");
         assertThat(Traffic.ask(near, "10.6.0.100", 80)).isEqualTo("far 10.7.0.3");
     }

@@ -120,7 +120,7 @@ final class DualStackKernelTest {
         try (var direct = Traffic.call(inner, "fd00:1::c", 8080)) {
             for (var accident : accidents) {
                 Lab.shell(front, accident);
-                cluster.overlays.get("a").look();
+                cluster.overlays.get("a").check();
                 assertThat(direct.ask()).as(accident).isEqualTo(WEB2);
                 assertThat(ThreeHosts.answers(inner, VIP, 8080)).as(accident).containsExactly(WEB1, WEB2);
             }

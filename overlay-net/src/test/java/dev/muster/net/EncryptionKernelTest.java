@@ -114,7 +114,7 @@ final class EncryptionKernelTest {
     private void sixHoursLater(Traffic.Call call) {
         cluster.now = cluster.now.plus(Duration.ofHours(6));
         for (var overlay : cluster.overlays.values()) {
-            overlay.look();
+            overlay.check();
             assertThat(call.ask()).as("at %s", cluster.now).isEqualTo(ANSWER);
         }
     }

@@ -26,7 +26,7 @@ final class FirewallKernelTest {
             cluster.web("a", "web1", 11);
             var host = cluster.hosts.get("c");
             Lab.shell(host, firewall);
-            cluster.overlays.get("c").look();
+            cluster.overlays.get("c").check();
             assertThat(Traffic.ask(cluster.client, HOST, 80)).doesNotStartWith("web1");
 
             cluster.permit(OPEN_FIREWALL, true);
@@ -36,7 +36,7 @@ final class FirewallKernelTest {
             assertThat(Lab.shell(host, "iptables -S")).doesNotContain("incompatible");
 
             Lab.shell(host, "nft flush ruleset; " + firewall);
-            cluster.overlays.get("c").look();
+            cluster.overlays.get("c").check();
             assertThat(Traffic.ask(cluster.client, HOST, 80)).startsWith("web1");
 
             cluster.permit(OPEN_FIREWALL, false);
@@ -51,11 +51,11 @@ final class FirewallKernelTest {
             var host = cluster.hosts.get("c");
             var overlay = cluster.overlays.get("c");
             Lab.shell(host, "iptables -P FORWARD DROP");
-            overlay.look();
+            overlay.check();
             var remedy = overlay.closedFirewalls().getFirst().remedy();
 
             Lab.shell(host, remedy.substring(remedy.indexOf(": ") + 2, remedy.indexOf(". Or")));
-            overlay.look();
+            overlay.check();
 
             assertThat(Traffic.ask(cluster.client, HOST, 80)).startsWith("web1");
             assertThat(Lab.shell(host, "iptables -S")).doesNotContain("-A FORWARD -j ACCEPT");
@@ -82,7 +82,7 @@ final class FirewallKernelTest {
             cluster.permit(OPEN_FIREWALL, true);
             var before = Lab.shell(host, "iptables -S");
             Lab.shell(host, "rules=$(iptables-save); echo \"$rules\" | iptables-restore");
-            cluster.overlays.get("c").look();
+            cluster.overlays.get("c").check();
             assertThat(Lab.shell(host, "iptables -S")).contains("muster-mu").isEqualTo(before);
         }
     }

@@ -84,7 +84,7 @@ final class HairpinKernelTest {
         thePortAnswers();
         for (var link : List.of("mu-egress", "mueac120002")) {
             Lab.delete(host, link);
-            cluster.overlays.get("a").look();
+            cluster.overlays.get("a").check();
             thePortAnswers();
         }
     }
@@ -100,7 +100,7 @@ final class HairpinKernelTest {
     void noFrameGoesStraightToTheContainer() {
         host.run(() -> Sysctl.write("bridge/bridge-nf-call-iptables", 0));
         Lab.shell(host, "nft flush ruleset");
-        cluster.overlays.get("a").look();
+        cluster.overlays.get("a").check();
         Lab.shell(client, "ip neighbour add " + PROXY + " dev eth0 lladdr " + new Mac(Ipv4.parse(PROXY)));
         try (var capture = Capture.open(proxy)) {
             assertThat(Traffic.ask(client, PROXY, 7000)).isEqualTo("Connect timed out");

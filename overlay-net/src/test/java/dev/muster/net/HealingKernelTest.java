@@ -110,7 +110,7 @@ final class HealingKernelTest {
                 var published = cluster.callUntil("web1", cluster.client, "10.88.0.1", 80)) {
             accidents().forEach((what, accident) -> {
                 accident.run();
-                cluster.overlays.get("a").look();
+                cluster.overlays.get("a").check();
                 works(what, kept, published);
             });
         }
@@ -194,7 +194,7 @@ final class HealingKernelTest {
             assertThat(Traffic.ask(cluster.client, "10.88.0.1", 80)).isEqualTo("Connection refused");
         }
         overlay.reserve(Set.of(2377));
-        overlay.look();
+        overlay.check();
         assertThat(ThreeHosts.answers(cluster.client, "10.88.0.1", 80)).hasSize(2);
     }
 

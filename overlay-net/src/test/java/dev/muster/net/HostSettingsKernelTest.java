@@ -78,7 +78,7 @@ final class HostSettingsKernelTest {
     void forwardingEndsWithTheOverlayIfItBeganWithIt() {
         var host = cluster.hosts.get("a");
         Lab.shell(host, "echo 0 >/proc/sys/net/ipv4/ip_forward");
-        cluster.overlays.get("a").look();
+        cluster.overlays.get("a").check();
         cluster.overlays.remove("a").close();
 
         Overlay.destroyAll(cluster.config("a"));

@@ -35,7 +35,7 @@ final class Ipv6PortsKernelTest {
         assertThat(Lab.shell(web1, "ip -6 address show scope global")).isEmpty();
         Map.of(A, cluster.hosts.get("a"), C, cluster.hosts.get("c"), CLIENT, cluster.client)
                 .forEach((address, host) -> Lab.shell(host, "ip address add " + address + "/64 dev eth0 nodad"));
-        cluster.overlays.values().forEach(Overlay::look);
+        cluster.overlays.values().forEach(Overlay::check);
         cluster.program();
         // A host finds its neighbours for forwarded packets only when its link-local address is ready.
         cluster.hosts

@@ -150,9 +150,9 @@ final class LifeKernelTest {
         cluster.overlays.get("a").close();
 
         var overlay = cluster.start("a");
-        overlay.look();
+        overlay.check();
         overlay.program(new OverlayTables(fewer, all.peers(), all.endpoints(), all.services()));
-        overlay.look();
+        overlay.check();
         assertThat(Traffic.ask(web1, "10.0.1.12", 8080)).isEqualTo("web2 10.0.1.11");
 
         overlay.program(all);

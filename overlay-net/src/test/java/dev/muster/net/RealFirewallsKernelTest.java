@@ -63,7 +63,7 @@ final class RealFirewallsKernelTest {
                     .getFirst()
                     .remedy();
             Lab.shell(host, bus() + remedy.substring(remedy.indexOf("firewall-cmd"), remedy.indexOf(". Or")));
-            cluster.overlays.get("a").look();
+            cluster.overlays.get("a").check();
 
             everythingWorks();
             assertThat(Traffic.ask(cluster.client, HOST, 9001)).doesNotStartWith("host");
@@ -106,7 +106,7 @@ final class RealFirewallsKernelTest {
      */
     private void worksBeside(String reload, String list) {
         var own = Lab.shell(host, list);
-        cluster.overlays.get("a").look();
+        cluster.overlays.get("a").check();
         assertThat(Traffic.ask(web2, "10.0.1.11", 8080)).doesNotStartWith("web1");
 
         cluster.permit(OPEN_FIREWALL, true);
@@ -118,7 +118,7 @@ final class RealFirewallsKernelTest {
                 .doesNotStartWith("host");
 
         Lab.shell(host, reload);
-        cluster.overlays.get("a").look();
+        cluster.overlays.get("a").check();
         everythingWorks();
 
         cluster.permit(OPEN_FIREWALL, false);

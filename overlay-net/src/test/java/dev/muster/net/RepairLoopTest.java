@@ -26,30 +26,30 @@ final class RepairLoopTest {
     };
 
     private final Problems problems = new Problems();
-    private final RepairLoop caretaker = new RepairLoop(busy, () -> now, List::of, problems);
+    private final RepairLoop repairLoop = new RepairLoop(busy, () -> now, List::of, problems);
 
     /** Otherwise a node that starts many containers would not be checked for hours. */
     @Test
     void waitingForContainersThatStartIsNoWork() {
-        var duty = new RepairLoop.Duty(Part.of("links"), () -> {
+        var check = new RepairLoop.Check(Part.of("links"), () -> {
             now += 1000;
             return false;
         });
-        assertThat(caretaker.perform(List.of(duty, duty))).hasValue(2000);
+        assertThat(repairLoop.perform(List.of(check, check))).hasValue(2000);
     }
 
     /** The listener may not be able to act on the first report. */
     @Test
     void aLastingFailureIsReportedAgain() {
         var said = new ArrayList<String>();
-        var duty = new RepairLoop.Duty(
+        var check = new RepairLoop.Check(
                 Part.of("links"),
                 () -> {
                     throw new IllegalStateException("no such device");
                 },
                 said::add);
         for (int round = 0; round < 25; round++) {
-            caretaker.perform(List.of(duty));
+            repairLoop.perform(List.of(check));
         }
         assertThat(said).containsExactly("no such device", "no such device");
     }
@@ -57,7 +57,7 @@ final class RepairLoopTest {
     @Test
     void aFailedRepairIsAProblemUntilARoundSucceeds() {
         var links = Part.ofContainer("links", "t1");
-        caretaker.perform(List.of(new RepairLoop.Duty(links, () -> {
+        repairLoop.perform(List.of(new RepairLoop.Check(links, () -> {
             throw new IllegalStateException("no such device");
         })));
         assertThat(problems.all())
@@ -65,7 +65,7 @@ final class RepairLoopTest {
                         .setMessage("links: no such device")
                         .setTaskId("t1")
                         .build());
-        caretaker.perform(List.of(new RepairLoop.Duty(links, () -> true)));
+        repairLoop.perform(List.of(new RepairLoop.Check(links, () -> true)));
         assertThat(problems.all()).isEmpty();
     }
 

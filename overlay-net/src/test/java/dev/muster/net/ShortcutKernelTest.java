@@ -46,7 +46,7 @@ final class ShortcutKernelTest {
     }
 
     /** Uses a connection until hardly any of its packets cross the bridge. Every answer must be the expected one. */
-    private void hurry(Traffic.Call call, String answer) {
+    private void awaitShortcut(Traffic.Call call, String answer) {
         Traffic.until("the connection takes the shortcut to " + answer, () -> {
             long before = bridged();
             for (int i = 0; i < EXCHANGES; i++) {
@@ -60,12 +60,12 @@ final class ShortcutKernelTest {
         for (var server : List.of("web1", "web2")) {
             try (var byVip = cluster.callUntil(server, inner, VIP, 8080);
                     var direct = Traffic.call(inner, server.equals("web1") ? "10.0.1.11" : "10.0.1.12", 8080)) {
-                hurry(byVip, server + " 10.0.1.20");
-                hurry(direct, server + " 10.0.1.20");
+                awaitShortcut(byVip, server + " 10.0.1.20");
+                awaitShortcut(direct, server + " 10.0.1.20");
             }
         }
         try (var own = cluster.callUntil("web1", web1, VIP, 8080)) {
-            hurry(own, "web1 10.0.1.2");
+            awaitShortcut(own, "web1 10.0.1.2");
         }
     }
 
@@ -92,8 +92,8 @@ final class ShortcutKernelTest {
             var call = Traffic.call(inner, 20000, VIP, 8080);
             var answer = call.ask();
             answers.add(answer);
-            hurry(call, answer);
-            // Renews the way just before the connection ends.
+            awaitShortcut(call, answer);
+            // Renews the route just before the connection ends.
             assertThat(call.ask()).isEqualTo(answer);
             call.finish();
         }
@@ -103,7 +103,7 @@ final class ShortcutKernelTest {
     @Test
     void aConnectionThatBecomesIdleIsRememberedForDaysUntilItIsReset() {
         try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
             assertThat(secondsLeft()).isGreaterThan(4 * 24 * 3600);
             call.abort();
             assertThat(secondsLeft()).isLessThanOrEqualTo(10);
@@ -115,7 +115,7 @@ final class ShortcutKernelTest {
         List.of(inner, web2)
                 .forEach(end -> Lab.shell(end, "ethtool -K " + (end == web2 ? "eth1" : "eth0") + " tx off"));
         try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
             Lab.shell(
                     web2,
                     "nft 'table ip end { chain in { type filter hook input priority 0; tcp dport 8080 reject with tcp reset; }; }'");
@@ -127,7 +127,7 @@ final class ShortcutKernelTest {
     @Test
     void connectionsToALostHostAreForgottenWhenItsTaskIsGivenUp() {
         try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
             cluster.silence("b", "a");
             assertThat(secondsLeft()).isPositive();
             cluster.tables.task("front", "web2", "s1", "b", "10.0.1.12/24", false);
@@ -147,7 +147,7 @@ final class ShortcutKernelTest {
     @Test
     void theContainersStatisticsCountEveryPacket() {
         try (var call = Traffic.call(inner, "10.0.1.12", 8080)) {
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
             var counts = Lab.shell(
                     inner, "nstat -as TcpInSegs | awk 'NR > 1 { print $2 }'; awk '/eth0:/ { print $3 }' /proc/net/dev");
             var segmentsAndPackets = counts.lines().map(Integer::parseInt).toList();
@@ -166,25 +166,25 @@ final class ShortcutKernelTest {
         try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
             for (var accident : accidents) {
                 Lab.shell(front, accident);
-                cluster.overlays.get("a").look();
-                hurry(call, "web2 10.0.1.20");
+                cluster.overlays.get("a").check();
+                awaitShortcut(call, "web2 10.0.1.20");
             }
             cluster.overlays.get("a").close();
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
             cluster.start("a");
             cluster.program();
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
         }
     }
 
     @Test
     void switchingShortcutsOffRemovesThemAndKeepsOpenConnections() {
         try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
 
             cluster.permit(OverlayConfig.Permission.SHORTCUTS, false);
             var late = cluster.bystander("a", "late", 21, "front");
-            cluster.overlays.get("a").look();
+            cluster.overlays.get("a").check();
 
             for (var network : List.of(front, cluster.hidden("a", "net-ingress"), cluster.hidden("b", "net-back"))) {
                 assertThat(Lab.shell(network, "tc qdisc show")).doesNotContain("clsact");
@@ -197,7 +197,7 @@ final class ShortcutKernelTest {
             assertThat(ThreeHosts.answers(late, VIP, 8080)).containsExactly("web1 10.0.1.21", "web2 10.0.1.21");
 
             cluster.permit(OverlayConfig.Permission.SHORTCUTS, true);
-            hurry(call, "web2 10.0.1.20");
+            awaitShortcut(call, "web2 10.0.1.20");
         }
     }
 
@@ -208,11 +208,11 @@ final class ShortcutKernelTest {
         assertThat(Lab.shell(host, "cat /proc/net/nf_conntrack")).doesNotContain("dport=4789");
 
         Lab.shell(host, "iptables -A INPUT -p udp -m state --state NEW,ESTABLISHED -j ACCEPT; iptables -P INPUT DROP");
-        cluster.overlays.get("b").look();
+        cluster.overlays.get("b").check();
         assertThat(Traffic.ask(inner, "10.0.1.12", 8080)).startsWith("web2");
 
         Lab.shell(host, "nft flush ruleset");
-        cluster.overlays.get("b").look();
+        cluster.overlays.get("b").check();
         assertThat(Lab.tables(host)).contains("chain screening").doesNotContain("notrack");
     }
 
@@ -220,7 +220,7 @@ final class ShortcutKernelTest {
     void rulesOfLegacyIptablesTurnTrackingOnToo() {
         var host = cluster.hosts.get("b");
         Lab.shell(host, "iptables-legacy -A INPUT -p udp -m state --state UNTRACKED -j DROP");
-        cluster.overlays.get("b").look();
+        cluster.overlays.get("b").check();
         assertThat(Traffic.ask(inner, "10.0.1.12", 8080)).startsWith("web2");
     }
 
@@ -228,7 +228,7 @@ final class ShortcutKernelTest {
     @Test
     void aNetworkWorksWithoutShortcuts() {
         Lab.shell(front, "tc filter delete block 1; tc filter add block 1 prio 1 protocol ip u32 match u32 0 0");
-        cluster.overlays.get("a").look();
+        cluster.overlays.get("a").check();
 
         var late = cluster.bystander("a", "late", 21, "front");
 

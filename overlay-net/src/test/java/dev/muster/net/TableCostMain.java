@@ -53,7 +53,7 @@ public final class TableCostMain {
                 changes.add(millis(() -> overlay.program(tables)));
             }
             print("table.change." + services, "one of these tasks", changes);
-            print("table.check." + services, "the first check after a change", List.of(millis(overlay::look)));
+            print("table.check." + services, "the first check after a change", List.of(millis(overlay::check)));
         }
     }
 

@@ -46,7 +46,7 @@ final class UdpFlowsKernelTest {
                     "the addresses are ready",
                     () -> Lab.shell(host, "ip address show dev eth0 tentative").isEmpty());
         });
-        cluster.overlays.get("a").look();
+        cluster.overlays.get("a").check();
         cluster.program();
     }
 

@@ -188,10 +188,10 @@ public final class DnsServer implements AutoCloseable {
             return addresses;
         }
         int first = Math.floorMod(rotation++, addresses.size());
-        var turned = new ArrayList<Ipv4>(addresses.size());
-        turned.addAll(addresses.subList(first, addresses.size()));
-        turned.addAll(addresses.subList(0, first));
-        return turned;
+        var rotated = new ArrayList<Ipv4>(addresses.size());
+        rotated.addAll(addresses.subList(first, addresses.size()));
+        rotated.addAll(addresses.subList(0, first));
+        return rotated;
     }
 
     @Override

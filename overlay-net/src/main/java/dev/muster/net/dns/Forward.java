@@ -162,7 +162,7 @@ final class Forward {
                 var buffer = ByteBuffer.allocate(MAX_MESSAGE);
                 int length = datagram.read(buffer);
                 if (length > 0) {
-                    heard(buffer.flip());
+                    onReply(buffer.flip());
                 }
             } else if (channel instanceof SocketChannel stream) {
                 stream(stream, key);
@@ -186,12 +186,12 @@ final class Forward {
                 } else if (!incoming.hasRemaining() && incoming.capacity() == 2) {
                     incoming = ByteBuffer.allocate(incoming.getShort(0) & 0xffff);
                 } else if (!incoming.hasRemaining()) {
-                    heard(incoming.flip());
+                    onReply(incoming.flip());
                 }
             }
         }
 
-        private void heard(ByteBuffer message) {
+        private void onReply(ByteBuffer message) {
             if (!DnsMessage.answers(message, request.query, request.id)) {
                 return;
             }

@@ -93,7 +93,7 @@ final class Listener {
                 client.close();
                 return;
             }
-            converse(client);
+            serveClient(client);
         }
 
         @Override
@@ -102,7 +102,7 @@ final class Listener {
         }
     }
 
-    private void converse(SocketChannel client) throws IOException {
+    private void serveClient(SocketChannel client) throws IOException {
         var self = new Conversation[1];
         self[0] = new Conversation(
                 loop,

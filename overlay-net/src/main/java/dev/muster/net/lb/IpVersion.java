@@ -8,7 +8,7 @@ import java.util.function.Function;
 final class IpVersion {
     static final IpVersion V4 = new IpVersion("ip", "ipv4_addr", Ipv4::toString);
 
-    /** IPv6 with the twins that published ports use. */
+    /** IPv6 with the derived addresses that published ports use. */
     static final IpVersion V6 = ipv6(address -> new DerivedIpv6(address).toString());
 
     /** The family of tables, which is also the prefix of header fields. */

@@ -43,7 +43,7 @@ public final class NftablesProbe {
                             new TreeMap<>(),
                             Map.of(),
                             Set.of(new HostTable.Target(SAMPLE, 80)))));
-            nftables.accept(SandboxTable.anew(1, 1, Optional.empty()));
+            nftables.accept(SandboxTable.rewrite(1, 1, Optional.empty()));
             return Optional.empty();
         } catch (NftablesException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -53,7 +53,7 @@ public final class NftablesProbe {
     /** Likewise for the tables of tasks with ports in the routing mesh, which need netfilter's egress hook. */
     public static Optional<String> meshProblem(Consumer<String> nftables) {
         try {
-            nftables.accept(SandboxTable.anew(
+            nftables.accept(SandboxTable.rewrite(
                     1,
                     1,
                     Optional.of(new SandboxTable.Ingress("lo", "lo", SAMPLE, new TreeSet<>(Set.of(SAMPLE)), true))));

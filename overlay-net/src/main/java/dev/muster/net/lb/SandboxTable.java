@@ -43,7 +43,7 @@ public final class SandboxTable {
     public record Ingress(String link, String egressLink, Ipv4 egressAddress, SortedSet<Ipv4> entries, boolean zones) {}
 
     /** Replaces the tables that {@link #first} made. */
-    public static String anew(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress) {
+    public static String rewrite(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress) {
         var text = new StringBuilder();
         remove(text, "ip");
         remove(text, "netdev");

@@ -21,7 +21,7 @@ final class WrittenTable<S> implements AutoCloseable {
     private @Nullable S wanted;
     private @Nullable S inForce;
     /** The fingerprint of the table's listing as we left it; empty if it was not listed since the last change. */
-    private Optional<Print> left = Optional.empty();
+    private Optional<Fingerprint> left = Optional.empty();
 
     /** Converts a state to nftables commands. */
     interface Text<S> {
@@ -33,7 +33,7 @@ final class WrittenTable<S> implements AutoCloseable {
     }
 
     /** The fingerprint of a listing, which may be long. */
-    record Print(int length, int hash) {
+    record Fingerprint(int length, int hash) {
         /**
          * Matches the parts of a listing that the kernel changes itself: elements with a timeout and, in newer
          * versions, their count.
@@ -42,11 +42,11 @@ final class WrittenTable<S> implements AutoCloseable {
                 Pattern.compile("\\s*elements = \\{[^}]*expires[^}]*\\}|\\s*# count \\d+");
 
         /** The fingerprint of a missing table. */
-        static final Print NONE = of("");
+        static final Fingerprint NONE = of("");
 
-        static Print of(String listing) {
-            var lasting = REMEMBERED.matcher(listing).replaceAll("");
-            return new Print(lasting.length(), lasting.hashCode());
+        static Fingerprint of(String listing) {
+            var stable = REMEMBERED.matcher(listing).replaceAll("");
+            return new Fingerprint(stable.length(), stable.hashCode());
         }
     }
 
@@ -68,15 +68,15 @@ final class WrittenTable<S> implements AutoCloseable {
      * too.
      */
     boolean apply(S next) {
-        var present = inForce != null && rules.moved() ? Optional.of(print()) : left;
-        boolean doubtful = inForce == null || !present.equals(left);
-        boolean wrong = doubtful && (inForce == null || left.isPresent() || present.equals(Optional.of(Print.NONE)));
-        var before = doubtful ? null : inForce;
+        var present = inForce != null && rules.changed() ? Optional.of(print()) : left;
+        boolean stale = inForce == null || !present.equals(left);
+        boolean wrong = stale && (inForce == null || left.isPresent() || present.equals(Optional.of(Fingerprint.NONE)));
+        var before = stale ? null : inForce;
         wanted = next;
         inForce = null;
         var changes = before == null ? Optional.<String>empty() : text.changes(before, next);
         if (changes.isEmpty()) {
-            anew(next);
+            rewrite(next);
         } else if (!changes.get().isEmpty()) {
             left = Optional.empty();
             try {
@@ -85,15 +85,15 @@ final class WrittenTable<S> implements AutoCloseable {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "table " + name + " was changed unexpectedly; rewriting it: " + e.getMessage());
-                anew(next);
+                rewrite(next);
             }
         }
-        rules.settle();
+        rules.markSeen();
         inForce = next;
         return wrong;
     }
 
-    private void anew(S state) {
+    private void rewrite(S state) {
         nftables.run(text.whole(state));
         left = Optional.of(print());
     }
@@ -106,7 +106,7 @@ final class WrittenTable<S> implements AutoCloseable {
         if (wanted == null) {
             return false;
         }
-        if (inForce == null || rules.moved()) {
+        if (inForce == null || rules.changed()) {
             return apply(wanted);
         }
         if (left.isEmpty()) {
@@ -115,11 +115,11 @@ final class WrittenTable<S> implements AutoCloseable {
         return false;
     }
 
-    private Print print() {
+    private Fingerprint print() {
         try {
-            return Print.of(nftables.run("list table " + name));
+            return Fingerprint.of(nftables.run("list table " + name));
         } catch (NftablesException e) {
-            return Print.NONE;
+            return Fingerprint.NONE;
         }
     }
 

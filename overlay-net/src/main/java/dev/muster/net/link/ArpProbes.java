@@ -100,14 +100,14 @@ public final class ArpProbes implements AutoCloseable {
 
     /** The addresses that have answered since the last call. */
     public Set<Ipv4> answers() {
-        var heard = new HashSet<Ipv4>();
+        var replied = new HashSet<Ipv4>();
         try (var arena = Arena.ofConfined()) {
             var packet = arena.allocate(ARP_BYTES);
             for (int i = 0; i < MAX_ANSWERS && Libc.poll(receiver, packet) > 0; i++) {
-                heard.add(Ipv4.of(packet.asSlice(SENDER_OFFSET, 4).toArray(JAVA_BYTE)));
+                replied.add(Ipv4.of(packet.asSlice(SENDER_OFFSET, 4).toArray(JAVA_BYTE)));
             }
         }
-        return heard;
+        return replied;
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.lang.foreign.Arena;
 final class Bpf {
     static final int ARRAY_PER_PROCESSOR = 6;
     /** A hash map that drops its least recently used elements when it is full. */
-    static final int FORGETFUL_HASH = 9;
+    static final int LRU_HASH = 9;
 
     private static final int MAP_CREATE = 0;
     private static final int PROG_LOAD = 5;

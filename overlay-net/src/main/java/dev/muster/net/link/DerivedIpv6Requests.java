@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Requests about the IPv6 twins of our addresses. Each is idempotent. */
+/** Requests about the IPv6 addresses that are derived from our IPv4 addresses. Each is idempotent. */
 final class DerivedIpv6Requests {
     private static final int RTM_NEWRULE = 32;
     private static final int FR_ACT_TO_TBL = 1;
@@ -25,7 +25,8 @@ final class DerivedIpv6Requests {
     private DerivedIpv6Requests() {}
 
     static NetlinkRequest address(int index, InterfaceAddress address) {
-        return Ipv6Requests.address(index, twin(address.address()), DerivedIpv6.PREFIX_BITS + address.prefixLength());
+        return Ipv6Requests.address(
+                index, derived(address.address()), DerivedIpv6.PREFIX_BITS + address.prefixLength());
     }
 
     /** Whether any link has an IPv6 address that clients could call. */
@@ -35,11 +36,11 @@ final class DerivedIpv6Requests {
     }
 
     static NetlinkRequest neighbour(int index, Ipv4 address) {
-        return Ipv6Requests.neighbour(index, twin(address), new Mac(address));
+        return Ipv6Requests.neighbour(index, derived(address), new Mac(address));
     }
 
     static NetlinkRequest removeNeighbour(int index, Ipv4 address) {
-        return Ipv6Requests.removeNeighbour(index, twin(address));
+        return Ipv6Requests.removeNeighbour(index, derived(address));
     }
 
     static Set<Ipv4> neighbours(NetlinkSocket socket, int index) {
@@ -60,10 +61,10 @@ final class DerivedIpv6Requests {
                 .putShort((short) 65_534);
         return List.of(
                 neighbour(index, gateway),
-                Ipv6Requests.defaultRoute(index, twin(gateway), table),
+                Ipv6Requests.defaultRoute(index, derived(gateway), table),
                 rule(table)
                         .sourceLength(128)
-                        .attribute(FRA_SRC, twin(own))
+                        .attribute(FRA_SRC, derived(own))
                         .attribute(FRA_SPORT_RANGE, anyPort.array()));
     }
 
@@ -75,7 +76,7 @@ final class DerivedIpv6Requests {
                 .tolerating(Errno.EEXIST);
     }
 
-    private static byte[] twin(Ipv4 address) {
+    private static byte[] derived(Ipv4 address) {
         return new DerivedIpv6(address).octets();
     }
 }

@@ -198,7 +198,7 @@ public final class HostLinks implements AutoCloseable {
      * @param held the addresses of the containers that should have a port
      * @return the addresses that have no port
      */
-    public SortedSet<Ipv4> mendEgress(Set<Ipv4> held) {
+    public SortedSet<Ipv4> repairEgress(Set<Ipv4> held) {
         var links = new HashMap<String, Links.Link>();
         Links.list(socket).forEach(link -> links.put(link.name(), link));
         int bridge = Objects.requireNonNull(links.get(egressLink()), "the egress bridge has just been deleted")

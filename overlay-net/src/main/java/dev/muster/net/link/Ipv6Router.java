@@ -42,7 +42,7 @@ public final class Ipv6Router {
     }
 
     /** Makes the next {@link #apply} compare with the kernel's state. */
-    public void doubt() {
+    public void invalidate() {
         inForce = null;
     }
 

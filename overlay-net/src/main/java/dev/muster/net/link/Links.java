@@ -72,9 +72,10 @@ final class Links {
     }
 
     /** Creates a VXLAN device in another namespace. Its socket stays in the namespace that receives the request. */
-    static NetlinkRequest vxlan(String name, int index, int vni, int port, Ipv4 local, int mtu, NetworkNamespace home) {
+    static NetlinkRequest vxlan(
+            String name, int index, int vni, int port, Ipv4 local, int mtu, NetworkNamespace target) {
         return created("create vxlan " + vni + " on port " + port + " at " + local, name, index, mtu)
-                .attribute(IFLA_NET_NS_FD, home.fd())
+                .attribute(IFLA_NET_NS_FD, target.fd())
                 .nested(
                         IFLA_LINKINFO,
                         info -> info.attribute(IFLA_INFO_KIND, "vxlan")
@@ -98,8 +99,8 @@ final class Links {
         return named("set the MTU of link ", name).attribute(IFLA_MTU, mtu);
     }
 
-    static NetlinkRequest move(String name, NetworkNamespace home) {
-        return named("move link ", name).attribute(IFLA_NET_NS_FD, home.fd());
+    static NetlinkRequest move(String name, NetworkNamespace target) {
+        return named("move link ", name).attribute(IFLA_NET_NS_FD, target.fd());
     }
 
     private static NetlinkRequest named(String what, String name) {

@@ -143,8 +143,8 @@ public final class NetlinkSocket implements AutoCloseable {
     /** The single answer to a request that is not a dump. */
     synchronized NetlinkReply ask(NetlinkRequest request, int fixedLength) {
         try (var arena = Arena.ofConfined()) {
-            int mine = ++sequence;
-            var bytes = request.encode(mine, NetlinkRequest.NLM_F_ACK);
+            int own = ++sequence;
+            var bytes = request.encode(own, NetlinkRequest.NLM_F_ACK);
             var message = arena.allocate(bytes.length, 8);
             MemorySegment.copy(bytes, 0, message, JAVA_BYTE, 0, bytes.length);
             send(message);
@@ -152,7 +152,7 @@ public final class NetlinkSocket implements AutoCloseable {
             @Nullable NetlinkReply reply = null;
             while (true) {
                 for (var answer : receive(buffer)) {
-                    if (answer.sequence != mine) {
+                    if (answer.sequence != own) {
                         continue;
                     }
                     if (answer.type != NLMSG_ERROR) {
@@ -182,8 +182,8 @@ public final class NetlinkSocket implements AutoCloseable {
 
     private boolean dumped(NetlinkRequest request, Consumer<byte[]> sink) {
         try (var arena = Arena.ofConfined()) {
-            int mine = ++sequence;
-            var bytes = request.encode(mine, NetlinkRequest.NLM_F_DUMP);
+            int own = ++sequence;
+            var bytes = request.encode(own, NetlinkRequest.NLM_F_DUMP);
             var message = arena.allocate(bytes.length, 8);
             MemorySegment.copy(bytes, 0, message, JAVA_BYTE, 0, bytes.length);
             send(message);
@@ -191,7 +191,7 @@ public final class NetlinkSocket implements AutoCloseable {
             boolean whole = true;
             while (true) {
                 for (var answer : receive(buffer)) {
-                    if (answer.sequence != mine) {
+                    if (answer.sequence != own) {
                         continue;
                     }
                     whole &= (answer.flags & NLM_F_DUMP_INTR) == 0;

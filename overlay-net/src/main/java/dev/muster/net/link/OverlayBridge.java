@@ -103,7 +103,7 @@ public final class OverlayBridge implements AutoCloseable {
         var adopted = new OverlayBridge(shape, underlay, namespace, socket, shortcuts);
         try {
             adopted.removeIfReaddressed();
-            adopted.mend(host);
+            adopted.repair(host);
             return adopted;
         } catch (RuntimeException e) {
             adopted.close();
@@ -130,7 +130,7 @@ public final class OverlayBridge implements AutoCloseable {
      * @param host a socket in the host's namespace
      * @return whether anything was wrong
      */
-    public boolean mend(NetlinkSocket host) {
+    public boolean repair(NetlinkSocket host) {
         var links = new TreeMap<Integer, Links.Link>();
         Links.list(socket).forEach(link -> links.put(link.index(), link));
         var end = new Links.Tunnel(shape.vni, underlay.address, underlay.port);
@@ -165,7 +165,7 @@ public final class OverlayBridge implements AutoCloseable {
         socket.execute(requests);
         var ports = new TreeSet<>(links.tailMap(TUNNEL_INDEX).keySet());
         ports.add(TUNNEL_INDEX);
-        any |= shortcuts.mend(socket, shape, TUNNEL_INDEX, ports, !portsAreOurs);
+        any |= shortcuts.repair(socket, shape, TUNNEL_INDEX, ports, !portsAreOurs);
         portsAreOurs = true;
         return any;
     }

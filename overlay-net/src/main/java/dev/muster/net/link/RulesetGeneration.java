@@ -26,13 +26,13 @@ public final class RulesetGeneration implements AutoCloseable {
         return new RulesetGeneration(NetlinkSocket.openNetfilter());
     }
 
-    /** Whether the rules have changed since the last {@link #settle}. */
-    public boolean moved() {
+    /** Whether the rules have changed since the last {@link #markSeen}. */
+    public boolean changed() {
         return current() != known;
     }
 
     /** Records the current rules as the expected ones. */
-    public void settle() {
+    public void markSeen() {
         known = current();
     }
 

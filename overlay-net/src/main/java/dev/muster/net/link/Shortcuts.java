@@ -30,7 +30,7 @@ public final class Shortcuts implements AutoCloseable {
     private @Nullable Maps maps;
     private boolean refused;
 
-    private record Maps(int ways, int notes) {}
+    private record Maps(int routes, int notes) {}
 
     public Shortcuts(boolean enabled) {
         this.enabled = enabled;
@@ -43,7 +43,7 @@ public final class Shortcuts implements AutoCloseable {
      * @param inherited whether an earlier daemon may have attached other programs
      * @return whether anything was missing
      */
-    boolean mend(
+    boolean repair(
             NetlinkSocket socket, OverlayBridge.Shape shape, int tunnel, Collection<Integer> ports, boolean inherited) {
         if (!enabled && inherited) {
             socket.execute(
@@ -61,7 +61,7 @@ public final class Shortcuts implements AutoCloseable {
                     || !PortHooks.runs(socket, PortHooks.LEAVING)) {
                 var shared = maps();
                 var programs = new ShortcutPrograms(
-                        shape.vni(), tunnel, shared.ways, shared.notes, !shape.ingress(), intoPeer);
+                        shape.vni(), tunnel, shared.routes, shared.notes, !shape.ingress(), intoPeer);
                 attach(socket, PortHooks.LEAVING, "muster_leaving", programs.leaving());
                 attach(socket, PortHooks.ENTERING, "muster_entering", programs.entering());
                 return true;
@@ -92,7 +92,7 @@ public final class Shortcuts implements AutoCloseable {
             int notes = Bpf.map(Bpf.ARRAY_PER_PROCESSOR, Integer.BYTES, ShortcutPrograms.NOTE_BYTES, 1);
             try {
                 maps = new Maps(
-                        Bpf.map(Bpf.FORGETFUL_HASH, ShortcutPrograms.FLOW_BYTES, ShortcutPrograms.WAY_BYTES, MAX_FLOWS),
+                        Bpf.map(Bpf.LRU_HASH, ShortcutPrograms.FLOW_BYTES, ShortcutPrograms.ROUTE_BYTES, MAX_FLOWS),
                         notes);
             } catch (KernelException e) {
                 Libc.close(notes);
@@ -121,7 +121,7 @@ public final class Shortcuts implements AutoCloseable {
     @Override
     public void close() {
         if (maps != null) {
-            Libc.close(maps.ways);
+            Libc.close(maps.routes);
             Libc.close(maps.notes);
             maps = null;
         }

@@ -14,9 +14,9 @@ public final class HostLiveness {
     private static final int MISSES = 3;
 
     /** Answers in a row after which a silent host is back. The number doubles each time that the host falls silent again. */
-    private static final int FIRST_PROBATION = 5;
+    private static final int FIRST_REQUIRED_ANSWERS = 5;
 
-    private static final int MAX_PROBATION = 300;
+    private static final int MAX_REQUIRED_ANSWERS = 300;
 
     /** With fewer silent hosts than this, their share of all hosts is not meaningful. */
     private static final int MANY = 3;
@@ -27,15 +27,15 @@ public final class HostLiveness {
     private static final class Host {
         private int misses;
         private int answers;
-        private int probation;
+        private int requiredAnswers;
         private boolean silent;
 
-        private void heard() {
+        private void replied() {
             misses = 0;
-            answers = Math.min(answers + 1, MAX_PROBATION * 2);
-            silent &= answers < probation;
-            if (answers == MAX_PROBATION * 2) {
-                probation = 0;
+            answers = Math.min(answers + 1, MAX_REQUIRED_ANSWERS * 2);
+            silent &= answers < requiredAnswers;
+            if (answers == MAX_REQUIRED_ANSWERS * 2) {
+                requiredAnswers = 0;
             }
         }
 
@@ -43,7 +43,7 @@ public final class HostLiveness {
             answers = 0;
             if (!silent && ++misses >= MISSES) {
                 silent = true;
-                probation = Math.clamp(probation * 2L, FIRST_PROBATION, MAX_PROBATION);
+                requiredAnswers = Math.clamp(requiredAnswers * 2L, FIRST_REQUIRED_ANSWERS, MAX_REQUIRED_ANSWERS);
             }
         }
     }
@@ -54,7 +54,7 @@ public final class HostLiveness {
         var now = new HashSet<Ipv4>();
         for (var address : asked) {
             if (answered.contains(address)) {
-                hosts.computeIfAbsent(address, _ -> new Host()).heard();
+                hosts.computeIfAbsent(address, _ -> new Host()).replied();
             } else if (hosts.containsKey(address)) {
                 hosts.get(address).missed();
             }

@@ -25,27 +25,27 @@ public record Slots(List<Ipv4> backends, int targetPort) {
         var next = new ArrayList<Ipv4>(desired.size());
         var fresh = new TreeSet<>(desired);
         backends.forEach(fresh::remove);
-        var newcomers = new ArrayDeque<>(fresh);
+        var added = new ArrayDeque<>(fresh);
         var kept = new ArrayList<>(backends);
         for (int slot = 0; slot < kept.size(); slot++) {
             if (desired.contains(kept.get(slot))) {
                 next.add(kept.get(slot));
                 continue;
             }
-            if (!newcomers.isEmpty()) {
-                next.add(newcomers.removeFirst());
+            if (!added.isEmpty()) {
+                next.add(added.removeFirst());
                 continue;
             }
             int last = kept.size() - 1;
             while (last > slot && !desired.contains(kept.get(last))) {
                 kept.remove(last--);
             }
-            Ipv4 mover = kept.remove(last);
+            Ipv4 relocated = kept.remove(last);
             if (last > slot) {
-                next.add(mover);
+                next.add(relocated);
             }
         }
-        next.addAll(newcomers);
+        next.addAll(added);
         return new Slots(next, targetPort);
     }
 }

@@ -26,24 +26,24 @@ import java.time.Duration;
  * Two programs that watch what the bridge does with one packet of a TCP connection, and then do the same with the next
  * packets themselves. They decide nothing, so a network works the same without them.
  *
- * <p>A <em>flow</em> is one direction of a connection. Its <em>way</em> is the port by which its packets leave the
+ * <p>A <em>flow</em> is one direction of a connection. Its <em>route</em> is the port by which its packets leave the
  * bridge, and the addresses that they have then. {@link #entering} runs when a packet arrives at a port. If the flow's
- * way is known and fresh, it sends the packet there. If the way has expired, it leaves a note and lets the packet
- * cross the bridge. {@link #leaving} then finds the note, on the same processor, and stores the new way.
+ * route is known and fresh, it sends the packet there. If the route has expired, it leaves a note and lets the packet
+ * cross the bridge. {@link #leaving} then finds the note, on the same processor, and stores the new route.
  *
- * <p>A flow has no way during its first {@link #VALIDITY}, nor for the same time after SYN, FIN or RST. So connection
- * tracking sees every start and end, and a new connection never inherits the way of an old one.
+ * <p>A flow has no route during its first {@link #VALIDITY}, nor for the same time after SYN, FIN or RST. So connection
+ * tracking sees every start and end, and a new connection never inherits the route of an old one.
  *
  * @param vni tells the networks apart, which share the maps
  * @param tunnel the index of the VXLAN device; all other ports are ends of veth pairs
- * @param ways the descriptor of a hash map from flow to way
+ * @param routes the descriptor of a hash map from flow to route
  * @param notes the descriptor of an array with one note per processor
  * @param tracked whether the bridge's namespace tracks connections
  * @param intoPeer whether packets go straight to the container's end of a veth pair
  */
-public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean tracked, boolean intoPeer) {
+public record ShortcutPrograms(int vni, int tunnel, int routes, int notes, boolean tracked, boolean intoPeer) {
     public static final int FLOW_BYTES = 24;
-    public static final int WAY_BYTES = 32;
+    public static final int ROUTE_BYTES = 32;
     public static final int NOTE_BYTES = 32;
 
     /** Below TCP's shortest retransmission timeout (200 ms), so that a repeated packet always crosses the bridge. */
@@ -102,7 +102,7 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     private static final Field TCP_FLAGS = new Field(STACK, HEADERS + 47, BYTE);
 
     // Three fields replace the start of the copied IP header. With the addresses and ports after them they name the
-    // flow. They include port and hardware address, so that no container can set the way of another one's flow.
+    // flow. They include port and hardware address, so that no container can set the route of another one's flow.
     private static final Field FLOW = new Field(STACK, HEADERS + 14, INT);
     private static final Field FLOW_PORT = new Field(STACK, HEADERS + 18, INT);
     private static final Field FLOW_MAC_END = new Field(STACK, HEADERS + 22, INT);
@@ -111,16 +111,17 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     private static final Field KEPT_START = new Field(STACK, -112, LONG);
     private static final Field KEPT_REST = new Field(STACK, -104, INT);
 
-    private static final int NEW_WAY = -96;
+    private static final int NEW_ROUTE = -96;
     private static final Field NOTE_INDEX = new Field(STACK, -4, INT);
 
-    // R8 points at a way. It is changed in place: the kernel reuses a replaced element while others may still read it.
-    private static final Field WAY_END = new Field(R8, 0, LONG);
-    private static final Field WAY_PORT = new Field(R8, 8, INT);
-    private static final Field WAY_MAC_END = new Field(R8, 12, INT);
-    private static final Field WAY_SOURCE = new Field(R8, 16, INT);
-    private static final Field WAY_DESTINATION = new Field(R8, 20, INT);
-    private static final Field WAY_CHECKSUM_CHANGE = new Field(R8, 24, INT);
+    // R8 points at a route. It is changed in place: the kernel reuses a replaced element while others may still read
+    // it.
+    private static final Field ROUTE_END = new Field(R8, 0, LONG);
+    private static final Field ROUTE_PORT = new Field(R8, 8, INT);
+    private static final Field ROUTE_MAC_END = new Field(R8, 12, INT);
+    private static final Field ROUTE_SOURCE = new Field(R8, 16, INT);
+    private static final Field ROUTE_DESTINATION = new Field(R8, 20, INT);
+    private static final Field ROUTE_CHECKSUM_CHANGE = new Field(R8, 24, INT);
 
     // R9 points at the note: a flow, and the sequence numbers of the packet that is crossing the bridge.
     private static final Field NOTE_VNI = new Field(R9, 0, INT);
@@ -141,7 +142,7 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
     /** Marks a packet that only connection tracking may see. */
     private static final int FOR_TRACKING = 0x4d;
 
-    /** In place of a suspended way's hardware address: the flow's reset has been announced. */
+    /** In place of a suspended route's hardware address: the flow's reset has been announced. */
     private static final int ANNOUNCED = 1;
 
     private static final String PASS = "pass";
@@ -154,19 +155,19 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
         code.set(KEPT_START, IP_START).set(KEPT_REST, FLOW_MAC_END);
         code.set(FLOW, vni).set(FLOW_PORT, PORT).set(FLOW_MAC_END, MAC_END);
         code.call(KTIME_GET_COARSE_NS).set(R7, R0);
-        findWay(code, FLOW, "unknown");
+        findRoute(code, FLOW, "unknown");
         code.set(R1, TCP_FLAGS).and(R1, FIN_SYN_RST).jumpIf(R1, DIFFERENT, 0, "suspend");
-        code.set(R1, WAY_END).jumpIf(R7, GREATER, R1, "expired");
-        code.set(R7, WAY_PORT).jumpIf(R7, EQUAL, 0, PASS);
+        code.set(R1, ROUTE_END).jumpIf(R7, GREATER, R1, "expired");
+        code.set(R7, ROUTE_PORT).jumpIf(R7, EQUAL, 0, PASS);
         translate(code);
         send(code);
 
         addFlow(code.label("unknown"));
         code.set(R1, TCP_FLAGS).and(R1, RST).jumpIf(R1, EQUAL, 0, PASS);
-        findWay(code, FLOW, PASS);
+        findRoute(code, FLOW, PASS);
 
-        code.label("suspend").set(WAY_PORT, 0).add(R7, validity()).set(WAY_END, R7);
-        code.set(R9, WAY_MAC_END).set(WAY_MAC_END, 0);
+        code.label("suspend").set(ROUTE_PORT, 0).add(R7, validity()).set(ROUTE_END, R7);
+        code.set(R9, ROUTE_MAC_END).set(ROUTE_MAC_END, 0);
         if (tracked) {
             announceReset(code);
         }
@@ -180,7 +181,7 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
         return code.label(DROP).set(R0, TC_ACT_SHOT).exit().bytes();
     }
 
-    /** The program for IPv4 packets that leave by a port. A flow whose TCP ports were changed gets no way. */
+    /** The program for IPv4 packets that leave by a port. A flow whose TCP ports were changed gets no route. */
     public byte[] leaving() {
         var code = new Assembler().set(R6, R1);
         code.jumpIf(MARK, EQUAL, FOR_TRACKING, DROP);
@@ -189,15 +190,15 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
         readHeaders(code);
         code.jumpIf(TCP_PORTS, DIFFERENT, NOTE_TCP_PORTS, "done");
         code.jumpIf(TCP_NUMBERS, DIFFERENT, NOTE_TCP_NUMBERS, "done");
-        findWay(code, NOTE_VNI, "done");
-        code.set(WAY_MAC_END, MAC_END).set(WAY_SOURCE, SOURCE).set(WAY_DESTINATION, DESTINATION);
+        findRoute(code, NOTE_VNI, "done");
+        code.set(ROUTE_MAC_END, MAC_END).set(ROUTE_SOURCE, SOURCE).set(ROUTE_DESTINATION, DESTINATION);
         code.pointAt(R1, NOTE_SOURCE)
                 .set(R2, Long.BYTES)
                 .pointAt(R3, SOURCE)
                 .set(R4, Long.BYTES)
                 .set(R5, 0);
-        code.call(CSUM_DIFF).set(WAY_CHECKSUM_CHANGE, R0);
-        code.set(WAY_PORT, PORT).call(KTIME_GET_COARSE_NS).add(R0, validity()).set(WAY_END, R0);
+        code.call(CSUM_DIFF).set(ROUTE_CHECKSUM_CHANGE, R0);
+        code.set(ROUTE_PORT, PORT).call(KTIME_GET_COARSE_NS).add(R0, validity()).set(ROUTE_END, R0);
         code.label("done").set(NOTE_VNI, 0);
         code.label(PASS).set(R0, TC_ACT_OK).exit();
         return code.label(DROP).set(R0, TC_ACT_SHOT).exit().bytes();
@@ -214,18 +215,18 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
         code.set(R1, FRAGMENT).and(R1, FRAGMENTED).jumpIf(R1, DIFFERENT, 0, PASS);
     }
 
-    private void findWay(Assembler code, Field flow, String otherwise) {
-        code.pointAtMap(R1, ways).pointAt(R2, flow).call(MAP_LOOKUP_ELEM);
+    private void findRoute(Assembler code, Field flow, String otherwise) {
+        code.pointAtMap(R1, routes).pointAt(R2, flow).call(MAP_LOOKUP_ELEM);
         code.jumpIf(R0, EQUAL, 0, otherwise).set(R8, R0);
     }
 
-    /** Adds the flow, without a way for now. */
+    /** Adds the flow, without a route for now. */
     private void addFlow(Assembler code) {
-        code.set(R1, R7).add(R1, validity()).set(new Field(STACK, NEW_WAY, LONG), R1);
-        for (int at = Long.BYTES; at < WAY_BYTES; at += Long.BYTES) {
-            code.set(new Field(STACK, NEW_WAY + at, LONG), 0);
+        code.set(R1, R7).add(R1, validity()).set(new Field(STACK, NEW_ROUTE, LONG), R1);
+        for (int at = Long.BYTES; at < ROUTE_BYTES; at += Long.BYTES) {
+            code.set(new Field(STACK, NEW_ROUTE + at, LONG), 0);
         }
-        code.pointAtMap(R1, ways).pointAt(R2, FLOW).pointAt(R3, new Field(STACK, NEW_WAY, LONG));
+        code.pointAtMap(R1, routes).pointAt(R2, FLOW).pointAt(R3, new Field(STACK, NEW_ROUTE, LONG));
         code.set(R4, BPF_NOEXIST).call(MAP_UPDATE_ELEM);
     }
 
@@ -237,10 +238,10 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
      */
     private static void announceReset(Assembler code) {
         code.set(R1, TCP_FLAGS).and(R1, RST).jumpIf(R1, EQUAL, 0, PASS).jumpIf(R9, EQUAL, ANNOUNCED, PASS);
-        code.set(WAY_MAC_END, ANNOUNCED).set(R1, R6).set(R2, PORT).set(R3, BPF_F_INGRESS);
+        code.set(ROUTE_MAC_END, ANNOUNCED).set(R1, R6).set(R2, PORT).set(R3, BPF_F_INGRESS);
         code.call(CLONE_REDIRECT).jumpIf(R0, DIFFERENT, 0, PASS);
-        var before = new Field(STACK, NEW_WAY, LONG);
-        code.set(before, TCP_NUMBERS).set(new Field(STACK, NEW_WAY + Long.BYTES, INT), TCP_FLAGS_WORD);
+        var before = new Field(STACK, NEW_ROUTE, LONG);
+        code.set(before, TCP_NUMBERS).set(new Field(STACK, NEW_ROUTE + Long.BYTES, INT), TCP_FLAGS_WORD);
         code.set(R1, TCP_SEQUENCE_START)
                 .flip(R1, 0x80)
                 .set(TCP_SEQUENCE_START, R1)
@@ -261,13 +262,13 @@ public record ShortcutPrograms(int vni, int tunnel, int ways, int notes, boolean
         code.jumpIf(R0, EQUAL, 0, PASS).set(R9, R0);
     }
 
-    /** Gives the packet the addresses of its way. Calls of the kernel are costly, so all headers are written at once. */
+    /** Gives the packet the addresses of its route. Calls of the kernel are costly, so all headers are written at once. */
     private static void translate(Assembler code) {
-        code.jumpIf(MAC_END, DIFFERENT, WAY_MAC_END, "changed").jumpIf(SOURCE, DIFFERENT, WAY_SOURCE, "changed");
-        code.jumpIf(DESTINATION, EQUAL, WAY_DESTINATION, "translated");
+        code.jumpIf(MAC_END, DIFFERENT, ROUTE_MAC_END, "changed").jumpIf(SOURCE, DIFFERENT, ROUTE_SOURCE, "changed");
+        code.jumpIf(DESTINATION, EQUAL, ROUTE_DESTINATION, "translated");
         code.label("changed").set(IP_START, KEPT_START).set(FLOW_MAC_END, KEPT_REST);
-        code.set(MAC_END, WAY_MAC_END).set(SOURCE, WAY_SOURCE).set(DESTINATION, WAY_DESTINATION);
-        code.set(R9, WAY_CHECKSUM_CHANGE);
+        code.set(MAC_END, ROUTE_MAC_END).set(SOURCE, ROUTE_SOURCE).set(DESTINATION, ROUTE_DESTINATION);
+        code.set(R9, ROUTE_CHECKSUM_CHANGE);
         correctIpChecksum(code);
         correctTcpChecksum(code, BPF_F_PSEUDO_HDR);
         write(code, AT_MAC_END, MAC_END, AT_TCP_PORTS - AT_MAC_END);

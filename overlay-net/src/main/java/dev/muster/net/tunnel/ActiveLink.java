@@ -27,7 +27,7 @@ record ActiveLink(long number, boolean inTheMiddle) {
         return (int) (number % LINKS);
     }
 
-    int resting() {
+    int idle() {
         return (sending() + 1) % LINKS;
     }
 }

@@ -40,7 +40,7 @@ final class LinkKey {
                 key.madeInShift = saved.get(key.used).get(key.newest).getLong();
                 key.announce();
             } else {
-                var first = draw(random);
+                var first = generate(random);
                 key.keep(first, first, now.number());
             }
         } catch (IOException e) {
@@ -62,7 +62,7 @@ final class LinkKey {
     /** Announces a new key, once per shift. */
     void renew(ActiveLink now, RandomGenerator random) {
         if (madeInShift != now.number() && Arrays.equals(used, newest)) {
-            keep(used, draw(random), now.number());
+            keep(used, generate(random), now.number());
         }
     }
 
@@ -73,7 +73,7 @@ final class LinkKey {
         }
     }
 
-    private static byte[] draw(RandomGenerator random) {
+    private static byte[] generate(RandomGenerator random) {
         var key = new byte[BYTES];
         random.nextBytes(key);
         return key;

@@ -105,7 +105,7 @@ public final class Tunnels implements AutoCloseable {
         var open = links == null ? TunnelLinks.open(pins) : links;
         links = open;
         if (configured.size() < ActiveLink.LINKS) {
-            mend();
+            repair();
         }
         return open.socket();
     }
@@ -117,7 +117,7 @@ public final class Tunnels implements AutoCloseable {
                 .toList();
         if (!now.equals(peers)) {
             peers = now;
-            mend();
+            repair();
         }
     }
 
@@ -130,14 +130,14 @@ public final class Tunnels implements AutoCloseable {
     }
 
     /** Makes missing links, follows the shifts, and puts keys and peers into force. True if a link was missing. */
-    public boolean mend() {
+    public boolean repair() {
         var open = links;
         if (open == null) {
             return false;
         }
         var shift = ActiveLink.at(clock.instant());
         if (shift.inTheMiddle()) {
-            keys.get(shift.resting()).renew(shift, random);
+            keys.get(shift.idle()).renew(shift, random);
         }
         var missing = open.keepOnly(names);
         missing.forEach(configured::remove);
@@ -156,7 +156,7 @@ public final class Tunnels implements AutoCloseable {
         return !missing.isEmpty();
     }
 
-    private void create(TunnelLinks home, String name, String settings) {
+    private void create(TunnelLinks target, String name, String settings) {
         if (!TunnelLinks.createInKernel(place.socket, name)) {
             WireGuard.startProcess(place.host, name);
             // The process sets an MTU of its own while it starts. It has done so when it accepts settings.
@@ -165,7 +165,7 @@ public final class Tunnels implements AutoCloseable {
         TunnelLinks.resize(place.socket, name, place.mtu - OVERHEAD);
         // This must precede the move: wireguard-go looks for its link on the host to learn the new MTU.
         WireGuard.configure(place.host, name, settings);
-        home.take(place.socket, name);
+        target.take(place.socket, name);
     }
 
     private String settings(int link) {
@@ -188,16 +188,17 @@ public final class Tunnels implements AutoCloseable {
     }
 
     private void announce() {
-        var said = NodeNetwork.newBuilder();
+        var builder = NodeNetwork.newBuilder();
         for (int link = 0; link < ActiveLink.LINKS; link++) {
-            said.addTunnelKeysBuilder()
+            builder.addTunnelKeysBuilder()
                     .setLink(link)
                     .setPublicKey(keys.get(link).announced());
         }
         if (links != null) {
-            said.setEncryption(links.areInKernel() ? "WireGuard" : "wireguard-go (slow: the kernel has no WireGuard)");
+            builder.setEncryption(
+                    links.areInKernel() ? "WireGuard" : "wireguard-go (slow: the kernel has no WireGuard)");
         }
-        description = said.build();
+        description = builder.build();
     }
 
     /** The public keys, and the program that encrypts. */

@@ -27,8 +27,8 @@ final class WireGuard {
     }
 
     /** Configures a link. Sessions with unchanged peers continue. */
-    static void configure(NetworkNamespace home, String link, String settings) {
-        run(home, settings, "wireguard-tools", "wg", "syncconf", link, "/dev/stdin");
+    static void configure(NetworkNamespace target, String link, String settings) {
+        run(target, settings, "wireguard-tools", "wg", "syncconf", link, "/dev/stdin");
     }
 
     /**

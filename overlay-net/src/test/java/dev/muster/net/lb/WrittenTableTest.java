@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WrittenTableTest {
-    private static WrittenTable.Print print(String size, String elements) {
-        return WrittenTable.Print.of("""
+    private static WrittenTable.Fingerprint print(String size, String elements) {
+        return WrittenTable.Fingerprint.of("""
             table ip muster {
             	set repeated {
             		type ipv4_addr . inet_service . inet_service

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HostLivenessTest {
-    private final HostLiveness hearing = new HostLiveness();
+    private final HostLiveness liveness = new HostLiveness();
 
     private static Set<Ipv4> hosts(int... numbers) {
         return IntStream.of(numbers).mapToObj(Ipv4::new).collect(Collectors.toSet());
@@ -19,7 +19,7 @@ class HostLivenessTest {
     private Set<Ipv4> after(int rounds, int... answering) {
         var silent = hosts();
         for (int i = 0; i < rounds; i++) {
-            silent = hearing.round(hosts(1, 2, 3, 4, 5), hosts(answering));
+            silent = liveness.round(hosts(1, 2, 3, 4, 5), hosts(answering));
         }
         return silent;
     }

@@ -68,9 +68,9 @@ public final class ClusterPart implements AutoCloseable {
         return events;
     }
 
-    /** Runs a change when no other change is running. Refuses if it would have to wait longer than {@code patience}. */
-    public <R> R change(Duration patience, Supplier<R> change) {
-        if (!lockWithin(patience)) {
+    /** Runs a change when no other change is running. Refuses if it would have to wait longer than {@code timeout}. */
+    public <R> R change(Duration timeout, Supplier<R> change) {
+        if (!lockWithin(timeout)) {
             throw ControlFailure.unavailable(
                     "this node is currently joining, leaving or initializing a swarm: try again when it is done");
         }
@@ -81,9 +81,9 @@ public final class ClusterPart implements AutoCloseable {
         }
     }
 
-    private boolean lockWithin(Duration patience) {
+    private boolean lockWithin(Duration timeout) {
         try {
-            return changing.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return changing.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -101,7 +101,7 @@ public final class ClusterPart implements AutoCloseable {
         try {
             // A request may have come first, because the API listens already.
             if (member == null && files.exist()) {
-                takeUp(LocalManager.keys(host, Optional.empty()), LocalManager.OWN_LOG);
+                resumeMember(LocalManager.keys(host, Optional.empty()), LocalManager.OWN_LOG);
             }
         } catch (ManagerLocked e) {
             status.set(LocalNodeState.LOCAL_LOCKED);
@@ -117,12 +117,12 @@ public final class ClusterPart implements AutoCloseable {
         }
     }
 
-    private void takeUp(Optional<ManagerKeys> keys, Duration patience) {
+    private void resumeMember(Optional<ManagerKeys> keys, Duration timeout) {
         status.set(LocalNodeState.LOCAL_PENDING);
         opened = keys;
         keys.ifPresent(known -> files.identities()
                 .openWith(new IdentitySeal(known.identityKey(), host.sources().secureRandom())));
-        member = members.resume(keys, patience);
+        member = members.resume(keys, timeout);
         status.set(LocalNodeState.LOCAL_ACTIVE);
     }
 
@@ -139,7 +139,7 @@ public final class ClusterPart implements AutoCloseable {
     public void unlock(UnlockKey key) {
         Optional<ManagerKeys> keys = LocalManager.keys(host, Optional.of(key));
         try {
-            takeUp(keys, UNLOCKED_BOUND);
+            resumeMember(keys, UNLOCKED_BOUND);
         } catch (RuntimeException e) {
             failed(e);
             throw new ControlFailure(RpcCode.INTERNAL, "unlocked, but " + e.getMessage());

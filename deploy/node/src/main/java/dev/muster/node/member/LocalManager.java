@@ -189,20 +189,20 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     /**
      * Resumes from the state that an earlier daemon left; throws {@code ManagerFailure}.
      *
-     * @param patience how long to wait for the log to be read
+     * @param timeout how long to wait for the log to be read
      */
-    void resume(ManagerKeys keys, Duration patience) {
+    void resume(ManagerKeys keys, Duration timeout) {
         held = keys;
         Life life = new Life();
         ManagerNode resumed = manager(life).resume(keys);
         live(resumed, life);
         try {
-            if (!resumed.awaitCluster(patience)) {
+            if (!resumed.awaitCluster(timeout)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "this manager does not know its cluster yet, and keeps trying: {0}",
                         resumed.outage().isEmpty()
-                                ? "there has been no leader for " + patience.toSeconds() + " s"
+                                ? "there has been no leader for " + timeout.toSeconds() + " s"
                                 : resumed.outage());
             }
         } catch (InterruptedException e) {
@@ -214,9 +214,9 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
      * Like {@link #resume}, but a temporary failure (full disk, port in use) is only logged. The manager starts later,
      * because the node still has the role.
      */
-    void resumeWhenItCan(ManagerKeys keys, Duration patience) {
+    void resumeOrRetry(ManagerKeys keys, Duration timeout) {
         try {
-            resume(keys, patience);
+            resume(keys, timeout);
         } catch (ManagerFailure e) {
             if (!e.temporary()) {
                 throw e;

@@ -83,7 +83,7 @@ public final class Member implements AutoCloseable {
                 "certificate renewed until {0}, as a {1}",
                 renewed.expiresAt(),
                 renewed.role() == NodeRole.ROLE_MANAGER ? "manager" : "worker");
-        role.look();
+        role.wake();
     }
 
     public NodeIdentity identity() {
@@ -173,7 +173,7 @@ public final class Member implements AutoCloseable {
         @Override
         public void nodeChanged(Node node) {
             renewer.wantSigner(node.getCertificateIssuerWanted());
-            role.look();
+            role.wake();
         }
 
         @Override

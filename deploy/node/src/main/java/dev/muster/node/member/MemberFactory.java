@@ -90,15 +90,15 @@ public final class MemberFactory {
      * manager is available.
      *
      * @param keys the manager's keys, if there are any
-     * @param patience how long to wait for a manager's log to be read
+     * @param timeout how long to wait for a manager's log to be read
      */
-    Member resume(Optional<ManagerKeys> keys, Duration patience) {
+    Member resume(Optional<ManagerKeys> keys, Duration timeout) {
         Membership membership = files.memberships().load().orElseThrow();
         NodeIdentity identity = files.identities().load().orElseThrow();
         TlsContexts tls = tls(identity);
         LocalManager manager = manager(membership, tls);
         if (identity.role() == NodeRole.ROLE_MANAGER && manager.hasState()) {
-            manager.resumeWhenItCan(keys.orElseThrow(), patience);
+            manager.resumeOrRetry(keys.orElseThrow(), timeout);
         } else if (identity.role() == NodeRole.ROLE_WORKER) {
             // The daemon may have ended while it gave up the role of a manager: finish that.
             manager.end();

@@ -89,7 +89,7 @@ final class RoleSwitcher implements AutoCloseable {
         this.node = node;
         this.managers = managers;
         this.nanoTime = nanoTime;
-        this.thread = Thread.ofVirtual().name("role-keeper").unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("role-switcher").unstarted(this::run);
     }
 
     void start() {
@@ -102,7 +102,7 @@ final class RoleSwitcher implements AutoCloseable {
     }
 
     /** Triggers a check, because the node object or the certificate may have changed. */
-    void look() {
+    void wake() {
         lock.lock();
         try {
             signalled = true;
@@ -174,16 +174,16 @@ final class RoleSwitcher implements AutoCloseable {
      * status.
      */
     private NodeRole wanted(NodeRole held) {
-        Node told = node.get();
-        if (!told.getId().equals(tls.identity().nodeId())) {
+        Node reported = node.get();
+        if (!reported.getId().equals(tls.identity().nodeId())) {
             return held;
         }
-        return told.getSpec().getRole() == NodeRole.ROLE_MANAGER || told.hasManagerStatus()
+        return reported.getSpec().getRole() == NodeRole.ROLE_MANAGER || reported.hasManagerStatus()
                 ? NodeRole.ROLE_MANAGER
                 : NodeRole.ROLE_WORKER;
     }
 
-    /** Returns false once this keeper is closed. */
+    /** Returns false once this switcher is closed. */
     private boolean await(Duration atMost) {
         lock.lock();
         try {

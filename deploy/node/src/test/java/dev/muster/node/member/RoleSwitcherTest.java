@@ -33,7 +33,7 @@ class RoleSwitcherTest {
     private final AtomicInteger renewals = new AtomicInteger();
     private volatile Node node = Node.getDefaultInstance();
     private TlsContexts tls;
-    private RoleSwitcher keeper;
+    private RoleSwitcher switcher;
 
     /** A manager that notes what is done to it. */
     private static final class FakeManager implements RoleSwitcher.Manager {
@@ -85,8 +85,8 @@ class RoleSwitcherTest {
 
     @AfterEach
     void close() {
-        if (keeper != null) {
-            keeper.close();
+        if (switcher != null) {
+            switcher.close();
         }
     }
 
@@ -95,9 +95,9 @@ class RoleSwitcherTest {
     }
 
     private void start(Duration retry) {
-        keeper = new RoleSwitcher(
+        switcher = new RoleSwitcher(
                 tls, manager, renewals::incrementAndGet, retry, () -> node, () -> List.of("m:2377"), System::nanoTime);
-        keeper.start();
+        switcher.start();
     }
 
     /** The interval is too long to pass in a test, so every observed effect comes from a notification. */
@@ -105,21 +105,21 @@ class RoleSwitcherTest {
         start(Duration.ofHours(1));
     }
 
-    /** What the renewer does: a certificate with the role comes, and the keeper is told. */
+    /** What the renewer does: a certificate with the role comes, and the switcher is told. */
     private void renewed(NodeRole role) {
         tls.replace(authority.selfIssue(identity(role), Instant.now(), Duration.ofDays(1)));
-        keeper.look();
+        switcher.wake();
     }
 
-    private void told(NodeRole wanted, boolean managerStatus) {
+    private void report(NodeRole wanted, boolean managerStatus) {
         var next = Node.newBuilder().setId(NODE);
         next.getSpecBuilder().setRole(wanted);
         if (managerStatus) {
             next.getManagerStatusBuilder().setRaftMemberId(NODE + ".log");
         }
         node = next.build();
-        if (keeper != null) {
-            keeper.look();
+        if (switcher != null) {
+            switcher.wake();
         }
     }
 
@@ -135,37 +135,37 @@ class RoleSwitcherTest {
     @Test
     void aPromotedWorkerGetsItsCertificateFirstAndThenItsManagerHalf() {
         start();
-        told(NodeRole.ROLE_MANAGER, false);
+        report(NodeRole.ROLE_MANAGER, false);
         await("a certificate is asked for", () -> renewals.get() > 0);
         assertThat(manager.calls).as("before the certificate is there").isEmpty();
 
         renewed(NodeRole.ROLE_MANAGER);
 
-        assertThat(keeper.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
+        assertThat(switcher.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
         assertThat(manager.calls).containsExactly("join [m:2377]");
-        assertThat(keeper.problem()).isEmpty();
+        assertThat(switcher.problem()).isEmpty();
     }
 
     @Test
     void aDemotedManagerStaysOneUntilItIsOutOfTheGroup() {
         start();
-        told(NodeRole.ROLE_MANAGER, true);
+        report(NodeRole.ROLE_MANAGER, true);
         renewed(NodeRole.ROLE_MANAGER);
-        assertThat(keeper.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
+        assertThat(switcher.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
         int before = renewals.get();
 
-        told(NodeRole.ROLE_WORKER, true);
-        assertThat(keeper.await(NodeRole.ROLE_WORKER, Duration.ofMillis(300)))
+        report(NodeRole.ROLE_WORKER, true);
+        assertThat(switcher.await(NodeRole.ROLE_WORKER, Duration.ofMillis(300)))
                 .as("while it is in the group")
                 .isFalse();
         assertThat(renewals).hasValue(before);
         assertThat(manager.running()).isTrue();
 
-        told(NodeRole.ROLE_WORKER, false);
+        report(NodeRole.ROLE_WORKER, false);
         await("a worker's certificate is asked for", () -> renewals.get() > before);
         assertThat(manager.calls).as("before it is there").doesNotContain("end");
         renewed(NodeRole.ROLE_WORKER);
-        assertThat(keeper.await(NodeRole.ROLE_WORKER, SOON)).isTrue();
+        assertThat(switcher.await(NodeRole.ROLE_WORKER, SOON)).isTrue();
         assertThat(manager.calls).containsExactly("join [m:2377]", "end");
     }
 
@@ -173,33 +173,33 @@ class RoleSwitcherTest {
     void aHalfThatCannotBeginSaysWhyAndIsTriedAgain() {
         manager.refusal = "the disk of this manager is full";
         start(Duration.ofMillis(20));
-        told(NodeRole.ROLE_MANAGER, true);
+        report(NodeRole.ROLE_MANAGER, true);
         renewed(NodeRole.ROLE_MANAGER);
         await("it is tried more than once", () -> manager.calls.size() > 2);
-        assertThat(keeper.problem()).isEqualTo("the disk of this manager is full");
+        assertThat(switcher.problem()).isEqualTo("the disk of this manager is full");
 
         manager.refusal = "";
-        assertThat(keeper.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
-        await("nothing is wrong any more", () -> keeper.problem().isEmpty());
+        assertThat(switcher.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
+        await("nothing is wrong any more", () -> switcher.problem().isEmpty());
     }
 
     @Test
     void aHalfThatEndedByItselfIsBegunAgainWithoutBeingTold() {
         start(Duration.ofMillis(20));
-        told(NodeRole.ROLE_MANAGER, true);
+        report(NodeRole.ROLE_MANAGER, true);
         renewed(NodeRole.ROLE_MANAGER);
-        assertThat(keeper.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
+        assertThat(switcher.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
 
         manager.running = false;
 
-        assertThat(keeper.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
+        assertThat(switcher.await(NodeRole.ROLE_MANAGER, SOON)).isTrue();
         assertThat(manager.calls).containsExactly("join [m:2377]", "join [m:2377]");
     }
 
     @Test
     void aFormerManagersFilesAreRemoved() {
         manager.left = true;
-        told(NodeRole.ROLE_WORKER, false);
+        report(NodeRole.ROLE_WORKER, false);
         start();
         await("it is ended", () -> manager.calls.contains("end"));
         assertThat(manager.calls).containsExactly("end");
@@ -213,7 +213,7 @@ class RoleSwitcherTest {
                 .setSpec(Node.getDefaultInstance().getSpec().toBuilder().setRole(NodeRole.ROLE_MANAGER))
                 .build();
         start(Duration.ofMillis(5));
-        assertThat(keeper.await(NodeRole.ROLE_MANAGER, Duration.ofMillis(200))).isFalse();
+        assertThat(switcher.await(NodeRole.ROLE_MANAGER, Duration.ofMillis(200))).isFalse();
         assertThat(renewals).hasValue(0);
         assertThat(manager.calls).isEmpty();
     }
@@ -222,13 +222,13 @@ class RoleSwitcherTest {
     void closingEndsAChangeThatIsUnderWay() {
         manager.slow = new CountDownLatch(1);
         start();
-        told(NodeRole.ROLE_MANAGER, true);
+        report(NodeRole.ROLE_MANAGER, true);
         renewed(NodeRole.ROLE_MANAGER);
         await("it begins", () -> !manager.calls.isEmpty());
 
-        keeper.close();
+        switcher.close();
 
         assertThat(manager.calls).containsExactly("join [m:2377]", "interrupted");
-        keeper = null;
+        switcher = null;
     }
 }

@@ -32,7 +32,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  *
  * @param self the member that listens here
  */
-record CallerCheck(RevokedNodes barred, MemberId self) implements ServerInterceptor {
+record CallerCheck(RevokedNodes revoked, MemberId self) implements ServerInterceptor {
     /** The caller, according to the certificate of a connection. */
     private record Caller(String nodeId, Instant certified) {
         static Optional<Caller> of(SSLSession session) {
@@ -58,7 +58,7 @@ record CallerCheck(RevokedNodes barred, MemberId self) implements ServerIntercep
             call.close(refusal.get(), new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        return new Standing<>(call, caller.orElseThrow(), next.startCall(call, headers));
+        return new CheckedListener<>(call, caller.orElseThrow(), next.startCall(call, headers));
     }
 
     private Optional<Status> refusal(String service, Optional<Caller> caller) {
@@ -68,21 +68,21 @@ record CallerCheck(RevokedNodes barred, MemberId self) implements ServerIntercep
         if (caller.isEmpty()) {
             return Optional.of(Status.UNAUTHENTICATED.withDescription("Raft needs a manager's certificate"));
         }
-        return caller.filter(this::isBarred).map(CallerCheck::letGo);
+        return caller.filter(this::isRevoked).map(CallerCheck::notAManager);
     }
 
-    private boolean isBarred(Caller caller) {
-        return barred.test(caller.nodeId(), caller.certified());
+    private boolean isRevoked(Caller caller) {
+        return revoked.test(caller.nodeId(), caller.certified());
     }
 
-    private static Status letGo(Caller caller) {
+    private static Status notAManager(Caller caller) {
         return Status.PERMISSION_DENIED.withDescription("node " + caller.nodeId() + " is no longer a manager");
     }
 
     /** Why this member does not answer the message; empty if it does. */
     private Optional<Status> refusal(Caller caller, Object message) {
-        if (isBarred(caller)) {
-            return Optional.of(letGo(caller));
+        if (isRevoked(caller)) {
+            return Optional.of(notAManager(caller));
         }
         return addressee(message).equals(ByteString.copyFromUtf8(self.text()))
                 ? Optional.empty()
@@ -104,12 +104,12 @@ record CallerCheck(RevokedNodes barred, MemberId self) implements ServerIntercep
     }
 
     /** Checks the messages of a call that was let through. Called by one thread at a time. */
-    private final class Standing<Q> extends SimpleForwardingServerCallListener<Q> {
+    private final class CheckedListener<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private final Caller caller;
         private boolean ended;
 
-        private Standing(ServerCall<Q, ?> call, Caller caller, ServerCall.Listener<Q> handler) {
+        private CheckedListener(ServerCall<Q, ?> call, Caller caller, ServerCall.Listener<Q> handler) {
             super(handler);
             this.call = call;
             this.caller = caller;

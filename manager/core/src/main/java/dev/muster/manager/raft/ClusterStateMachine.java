@@ -53,7 +53,7 @@ final class ClusterStateMachine extends BaseStateMachine {
     private final Path group;
     private final KeptMembers members;
     private final SnapshotTaker snapshots;
-    private final Duration patience;
+    private final Duration followerTimeout;
     private final RaftMeters meters;
     private final AppliedIndex appliedIndex = new AppliedIndex();
     private final LogParts parts = new LogParts();
@@ -63,7 +63,7 @@ final class ClusterStateMachine extends BaseStateMachine {
      *
      * @param storage this member's snapshots
      * @param group the group's directory
-     * @param patience how long to wait for followers that are behind: see {@link RaftTimings}
+     * @param followerTimeout how long to wait for followers that are behind: see {@link RaftTimings}
      * @param failed called when this member cannot continue
      */
     ClusterStateMachine(
@@ -73,7 +73,7 @@ final class ClusterStateMachine extends BaseStateMachine {
             SnapshotStorage storage,
             Path group,
             SnapshotTaker snapshots,
-            Duration patience,
+            Duration followerTimeout,
             RaftMeters meters,
             Consumer<Throwable> failed) {
         this.states = states;
@@ -84,7 +84,7 @@ final class ClusterStateMachine extends BaseStateMachine {
         this.group = group;
         this.members = new KeptMembers(group);
         this.snapshots = snapshots;
-        this.patience = patience;
+        this.followerTimeout = followerTimeout;
         this.meters = meters;
     }
 
@@ -159,7 +159,7 @@ final class ClusterStateMachine extends BaseStateMachine {
         if (parts.incomplete() || !members.areOnDisk()) {
             return RaftLog.INVALID_LOG_INDEX;
         }
-        var followers = new Followers(getServer().join(), getGroupId(), patience);
+        var followers = new Followers(getServer().join(), getGroupId(), followerTimeout);
         return snapshots
                 .next(states.current(), getLastAppliedTermIndex(), followers::need)
                 .orElse(RaftLog.INVALID_LOG_INDEX);
@@ -250,7 +250,7 @@ final class ClusterStateMachine extends BaseStateMachine {
             GroupDirectories.sync(group);
         } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                failed.accept(RaftException.forNow("cannot sync " + group + ": " + e.getMessage(), e));
+                failed.accept(RaftException.temporary("cannot sync " + group + ": " + e.getMessage(), e));
             }
         }
     }

@@ -27,7 +27,7 @@ public final class DiskSpace {
     static final long SNAPSHOT_LEAVES_BYTES = 64L * 1024 * 1024;
 
     /** A log is kept longer than this manager needs it while this much space is free. */
-    static final long AMPLE_BYTES = 1024L * 1024 * 1024;
+    static final long KEEP_LOG_BYTES = 1024L * 1024 * 1024;
 
     /** Enough for a few segments: a member that starts with less would stop again immediately. */
     static final long START_BYTES = 32L * 1024 * 1024;
@@ -49,7 +49,7 @@ public final class DiskSpace {
     }
 
     /** Unlimited space, for tests that are not about disks. */
-    static DiskSpace boundless() {
+    static DiskSpace unlimited() {
         return new DiskSpace(Path.of(""), () -> Long.MAX_VALUE);
     }
 
@@ -77,8 +77,8 @@ public final class DiskSpace {
     }
 
     /** Whether there is space to keep log entries that only other members need. */
-    boolean ample() {
-        return freeBytes() >= AMPLE_BYTES;
+    boolean canKeepLog() {
+        return freeBytes() >= KEEP_LOG_BYTES;
     }
 
     /** Why there can be no snapshot of that size now; empty if there can. */
@@ -111,7 +111,7 @@ public final class DiskSpace {
         var message = "the disk of this manager is full: " + directory + " has " + freeBytes() / MEGABYTE
                 + " MB left; nothing is lost, and it goes on by itself when " + START_BYTES / MEGABYTE
                 + " MB are free";
-        return RaftException.forNow(message, cause == null ? new IOException("too little room to start") : cause);
+        return RaftException.temporary(message, cause == null ? new IOException("too little room to start") : cause);
     }
 
     private static long megabytes(long bytes) {

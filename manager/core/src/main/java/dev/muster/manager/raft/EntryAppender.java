@@ -33,10 +33,10 @@ final class EntryAppender implements ProposalQueue.Log {
             var _ = calls.write(AppliedRecord.of(applied, record, false));
         }
         var _ = calls.write(AppliedRecord.of(applied, records.getLast(), true))
-                .whenComplete((reply, error) -> settle(applied, reply, error, outcome));
+                .whenComplete((reply, error) -> complete(applied, reply, error, outcome));
     }
 
-    private void settle(
+    private void complete(
             AppliedEntry entry,
             @Nullable RaftClientReply reply,
             @Nullable Throwable error,

@@ -9,9 +9,9 @@ import org.apache.ratis.server.RaftServer;
 /**
  * The members to which a leader sends its log, including new ones. Any thread.
  *
- * @param patience how long to wait for a silent follower
+ * @param followerTimeout how long to wait for a silent follower
  */
-record Followers(RaftServer server, RaftGroupId group, Duration patience) {
+record Followers(RaftServer server, RaftGroupId group, Duration followerTimeout) {
     /** Whether one of them is still to get that entry; false if this member does not lead. */
     boolean need(long index) {
         try {
@@ -24,13 +24,13 @@ record Followers(RaftServer server, RaftGroupId group, Duration patience) {
 
     private boolean need(DivisionInfo info, long index) {
         long[] matches = info.getFollowerMatchIndices();
-        var silences = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+        var followers = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
         // These are two separate reads: if the members change in between, the next call gets it right.
-        if (matches == null || matches.length != silences.size()) {
+        if (matches == null || matches.length != followers.size()) {
             return false;
         }
         for (int i = 0; i < matches.length; i++) {
-            if (matches[i] < index && silences.get(i).getLastRpcElapsedTimeMs() < patience.toMillis()) {
+            if (matches[i] < index && followers.get(i).getLastRpcElapsedTimeMs() < followerTimeout.toMillis()) {
                 return true;
             }
         }

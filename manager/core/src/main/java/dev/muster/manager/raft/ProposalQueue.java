@@ -81,7 +81,7 @@ final class ProposalQueue implements AutoCloseable {
     private final Log log;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
-    private final Condition room = lock.newCondition();
+    private final Condition notFull = lock.newCondition();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private int inFlight;
@@ -107,7 +107,7 @@ final class ProposalQueue implements AutoCloseable {
 
     List<ProposalResult> propose(List<ChangeSet> changeSets) {
         var done = new CountDownLatch(changeSets.size());
-        var mine = changeSets.stream()
+        var own = changeSets.stream()
                 .map(changeSet -> new Waiting(changeSet, done))
                 .toList();
         try {
@@ -115,14 +115,14 @@ final class ProposalQueue implements AutoCloseable {
             // The manager that received the request checks this too, but it may run an older version, and the leader's
             // loops do not check.
             var full = disk.refusal();
-            mine.forEach(one ->
+            own.forEach(one ->
                     ProposalGate.refusal(state, one.changeSet).or(() -> full).ifPresent(one::complete));
-            enqueue(mine.stream().filter(one -> one.result == null).toList());
+            enqueue(own.stream().filter(one -> one.result == null).toList());
             var _ = done.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return mine.stream().map(this::result).toList();
+        return own.stream().map(this::result).toList();
     }
 
     /**
@@ -137,7 +137,7 @@ final class ProposalQueue implements AutoCloseable {
             waiting.clear();
             waitingBytes = 0;
             work.signalAll();
-            room.signalAll();
+            notFull.signalAll();
         } finally {
             lock.unlock();
         }
@@ -174,7 +174,7 @@ final class ProposalQueue implements AutoCloseable {
         long nanos = TIMEOUT.toNanos();
         while (!closed && waitingBytes + one.bytes > MAX_WAITING_BYTES && nanos > 0) {
             work.signal();
-            nanos = room.awaitNanos(nanos);
+            nanos = notFull.awaitNanos(nanos);
         }
         if (closed) {
             one.complete(refused());
@@ -236,7 +236,7 @@ final class ProposalQueue implements AutoCloseable {
             if (!batch.isEmpty()) {
                 waitingBytes -= bytes;
                 inFlight++;
-                room.signalAll();
+                notFull.signalAll();
             }
             return batch;
         } finally {
@@ -255,18 +255,18 @@ final class ProposalQueue implements AutoCloseable {
                 for (int i = 0; i < batch.size(); i++) {
                     batch.get(i).complete(toResult(verdicts.get(i)));
                 }
-                landed();
+                entryCompleted();
             }
 
             @Override
             public void failed(ProposalResult result) {
                 batch.forEach(one -> one.complete(result));
-                landed();
+                entryCompleted();
             }
         });
     }
 
-    private void landed() {
+    private void entryCompleted() {
         lock.lock();
         try {
             inFlight--;

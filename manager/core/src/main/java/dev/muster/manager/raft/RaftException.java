@@ -23,7 +23,7 @@ public final class RaftException extends RuntimeException {
      * A temporary failure: a resource is missing that may be available later, such as disk space, memory or a port.
      * Nothing is lost, and the operation can be retried.
      */
-    static RaftException forNow(String message, Throwable cause) {
+    static RaftException temporary(String message, Throwable cause) {
         return new RaftException(message, cause, true);
     }
 

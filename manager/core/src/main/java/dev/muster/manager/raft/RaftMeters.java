@@ -36,7 +36,7 @@ final class RaftMeters {
     private final Map<Outcome, Timer> proposals = new EnumMap<>(Outcome.class);
     private final Timer transactions;
     private final Timer snapshots;
-    private final Timer swarmsSnapshots;
+    private final Timer swarmSnapshots;
     private final Counter leaderChanges;
     private @Nullable String leader;
 
@@ -56,7 +56,7 @@ final class RaftMeters {
                 Histograms.DOCKERS.of(meters, "swarm.raft.transaction.latency", "Raft transaction latency.");
         this.snapshots = Histograms.SLOW.of(
                 meters, "muster.raft.snapshot.duration", "Time to write a snapshot of the cluster's state");
-        this.swarmsSnapshots =
+        this.swarmSnapshots =
                 Histograms.DOCKERS.of(meters, "swarm.raft.snapshot.latency", "Raft snapshot create latency.");
         this.leaderChanges = Counter.builder("muster.raft.leader.changes")
                 .description("Changes of the leader that this manager has seen")
@@ -81,7 +81,7 @@ final class RaftMeters {
     }
 
     void snapshotWritten(Timer.Sample since) {
-        swarmsSnapshots.record(Duration.ofNanos(since.stop(snapshots)));
+        swarmSnapshots.record(Duration.ofNanos(since.stop(snapshots)));
     }
 
     /** The group has this leader now; the first one that is known is no change. */

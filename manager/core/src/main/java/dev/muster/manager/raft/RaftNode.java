@@ -88,7 +88,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         this.meters = meters;
         this.closedCheck = new ClosedMemberCheck(
                 known,
-                cause -> failed.accept(RaftException.forNow(
+                cause -> failed.accept(RaftException.temporary(
                         "Raft has stopped on this manager after an error, which is in the daemon's log; it is started again",
                         cause)));
         this.resumed = resumed;
@@ -149,7 +149,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                     snapshots,
                     directory,
                     new SnapshotTaker(snapshots, keys.sealer(), config.snapshotEntries(), disk, meters),
-                    config.timings().patience(),
+                    config.timings().followerTimeout(),
                     meters,
                     cause -> failed.accept(disk.explain(cause)));
             server = RaftServer.newBuilder()
@@ -300,11 +300,11 @@ public final class RaftNode implements Proposer, AutoCloseable {
     }
 
     /**
-     * Asks another member for a sign of life; {@code heard} is called once, within seconds, with whether the member
+     * Asks another member for a sign of life; {@code answered} is called once, within seconds, with whether the member
      * answered.
      */
-    public void ask(MemberId member, Consumer<Boolean> heard) {
-        new MemberLinks(division).ask(RaftPeerId.valueOf(member.text()), heard);
+    public void ask(MemberId member, Consumer<Boolean> answered) {
+        new MemberLinks(division).ask(RaftPeerId.valueOf(member.text()), answered);
     }
 
     /** Ends an open leadership, then stops this member. It stays in the group, and its files stay. */
@@ -359,7 +359,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     /** Deletes the seed: a member that leads has a log that lists it as a member. */
     private void forgetSeed() {
         try {
-            Seed.begun(config.directory(), config.epoch());
+            Seed.discard(config.directory(), config.epoch());
         } catch (IOException e) {
             LOG.log(WARNING, "what is left of the old log in {0} cannot be deleted: {1}", config.directory(), e);
         }

@@ -54,7 +54,7 @@ final class RaftSettings {
     private static final int PENDING_ENTRIES = 256;
 
     /** This many messages of a megabyte may be on their way to a slow follower, in the leader's memory. */
-    private static final int MESSAGES_ON_THE_WAY = 8;
+    private static final int MAX_MESSAGES_IN_FLIGHT = 8;
 
     /**
      * How long a leader sleeps after each failure to reach a follower, and how often. Ratis' default pauses grow to
@@ -93,19 +93,19 @@ final class RaftSettings {
     /**
      *
      * @param group the group's directory
-     * @param barred nodes that are no longer managers, whatever their certificate says: checked at each handshake, and
+     * @param revoked nodes that are no longer managers, whatever their certificate says: checked at each handshake, and
      *     for each message after it
      */
     static Parameters parameters(
-            TlsContexts tls, MemberId self, BaseStateMachine machine, Path group, RevokedNodes barred) {
+            TlsContexts tls, MemberId self, BaseStateMachine machine, Path group, RevokedNodes revoked) {
         var parameters = new Parameters();
-        GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(barred), true));
+        GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(revoked), true));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, _) -> builder.channelFactory(RaftSettings::ipv4Listener)
                         .intercept(new AcknowledgementLimit(machine))
                         .intercept(new DurableAnswers(machine, group))
-                        .intercept(new CallerCheck(barred, self))
+                        .intercept(new CallerCheck(revoked, self))
                         // A peer that has no manager's certificate gets no further than the handshake, which must not
                         // take long.
                         .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS));
@@ -154,7 +154,7 @@ final class RaftSettings {
         var record = SizeInBytes.valueOf(LogParts.PART_BYTES + RECORD_MARGIN);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, record);
         // What is on its way fits into the follower's queue. A full queue would delay the answers to heartbeats.
-        RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, PENDING_ENTRIES / MESSAGES_ON_THE_WAY);
+        RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, PENDING_ENTRIES / MAX_MESSAGES_IN_FLIGHT);
         // With this on, a follower drops a request that begins at the same index as one that it is still writing, and
         // acknowledges all entries of it: also those that the first request did not have.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
@@ -223,7 +223,7 @@ final class RaftSettings {
         GrpcConfigKeys.setMessageSizeMax(
                 properties, SizeInBytes.valueOf(LogParts.PART_BYTES + RECORD_MARGIN + 1024 * 1024));
         GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("1MB"));
-        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, MESSAGES_ON_THE_WAY);
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, MAX_MESSAGES_IN_FLIGHT);
     }
 
     private static TimeDuration duration(long millis) {

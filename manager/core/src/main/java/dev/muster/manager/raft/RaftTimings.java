@@ -12,7 +12,7 @@ import java.time.Duration;
  *     wait for
  * @param firstElectionMax like electionMax, for that first election
  * @param request the timeout of a request between members
- * @param patience how long a leader keeps its log for a follower that is behind and silent: as long as loading a large
+ * @param followerTimeout how long a leader keeps its log for a follower that is behind and silent: as long as loading a large
  *     snapshot may take. A member that is silent for longer gets a newer snapshot when it is back
  */
 public record RaftTimings(
@@ -21,7 +21,7 @@ public record RaftTimings(
         Duration firstElectionMin,
         Duration firstElectionMax,
         Duration request,
-        Duration patience) {
+        Duration followerTimeout) {
     /**
      * For machines with few cores. A leader that a busy machine stalls for half a second must not be deposed (which
      * happens under load with Ratis' default of 150–300 ms), and a dead leader must be replaced within two seconds. The

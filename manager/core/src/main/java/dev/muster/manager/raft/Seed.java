@@ -71,7 +71,7 @@ public final class Seed {
     }
 
     /** The group has begun: deletes the seed and the logs of older epochs. */
-    static void begun(Path directory, long epoch) throws IOException {
+    static void discard(Path directory, long epoch) throws IOException {
         if (at(directory, epoch).isEmpty()) {
             return;
         }

@@ -92,7 +92,7 @@ final class SnapshotTaker {
         offered = new Offer(state, at);
         beginIfDue(false);
         long end = newest - keptForSlowFollowers(state);
-        if (end > reported && !(end - reported < MAX_KEPT && disk.ample() && needed.test(end))) {
+        if (end > reported && !(end - reported < MAX_KEPT && disk.canKeepLog() && needed.test(end))) {
             reported = end;
             return OptionalLong.of(end);
         }
@@ -104,7 +104,7 @@ final class SnapshotTaker {
         long wanted = state.cluster()
                 .map(cluster -> cluster.getSpec().getLogEntriesForSlowFollowers())
                 .orElse(0L);
-        return wanted > 0 && disk.ample() ? wanted : 0;
+        return wanted > 0 && disk.canKeepLog() ? wanted : 0;
     }
 
     /**
@@ -166,10 +166,10 @@ final class SnapshotTaker {
     }
 
     private long interval(ClusterState state) {
-        long said = state.cluster()
+        long configured = state.cluster()
                 .map(cluster -> cluster.getSpec().getSnapshotInterval())
                 .orElse(0L);
-        return said > 0 ? said : standardInterval;
+        return configured > 0 ? configured : standardInterval;
     }
 
     /** Notes a snapshot that was loaded and not written by this class. */
@@ -210,9 +210,9 @@ final class SnapshotTaker {
                 finished(-1);
                 return;
             }
-            var begun = meters.start();
+            var started = meters.start();
             var file = storage.write(state, at, sealer, () -> cancelled);
-            meters.snapshotWritten(begun);
+            meters.snapshotWritten(started);
             LOG.log(INFO, "wrote snapshot {0}", file);
             finished(at.getIndex());
         } catch (IOException | RuntimeException e) {

@@ -39,7 +39,7 @@ final class StartFailure {
     }
 
     private static RaftException cannotListen(RaftConfig config, Throwable why) {
-        return RaftException.forNow(
+        return RaftException.temporary(
                 "cannot listen on " + text(config) + " for other managers: " + root(why)
                         + " (musterd --raft-port chooses another port)",
                 why);

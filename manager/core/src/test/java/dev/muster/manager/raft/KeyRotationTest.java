@@ -48,7 +48,7 @@ class KeyRotationTest {
     @BeforeEach
     void start() {
         managers = new TestManagers(directory, SNAPSHOT_ENTRIES);
-        managers.patience(Duration.ofSeconds(1));
+        managers.followerTimeout(Duration.ofSeconds(1));
         first = managers.startLeading("n1");
         var cluster = Cluster.newBuilder()
                 .setId(TestManagers.CLUSTER)

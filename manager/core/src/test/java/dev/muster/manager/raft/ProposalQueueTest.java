@@ -29,7 +29,7 @@ class ProposalQueueTest {
     private final List<Sent> sent = new CopyOnWriteArrayList<>();
 
     private final ProposalQueue queue = ProposalQueue.start(
-            TERM, new ClusterStates(), DiskSpace.boundless(), (entry, outcome) -> sent.add(new Sent(entry, outcome)));
+            TERM, new ClusterStates(), DiskSpace.unlimited(), (entry, outcome) -> sent.add(new Sent(entry, outcome)));
     private final Map<String, ProposalResult> results = new ConcurrentHashMap<>();
 
     private record Sent(LogEntry entry, ProposalQueue.Outcome outcome) {

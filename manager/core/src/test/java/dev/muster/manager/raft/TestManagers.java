@@ -97,14 +97,14 @@ final class TestManagers implements AutoCloseable {
     }
 
     /** From the next start of each on, the log is kept this long for one that is away. */
-    void patience(Duration patience) {
+    void followerTimeout(Duration followerTimeout) {
         timings = new RaftTimings(
                 TIMINGS.electionMin(),
                 TIMINGS.electionMax(),
                 TIMINGS.firstElectionMin(),
                 TIMINGS.firstElectionMax(),
                 TIMINGS.request(),
-                patience);
+                followerTimeout);
     }
 
     /** Starts the first manager, or one that was there before. */

@@ -39,9 +39,9 @@ public record MemberLinks(RaftServer.Division division) {
     /**
      * Pings another member with a request that only a leader can serve; any answer is enough. Returns immediately.
      *
-     * @param heard called once, within seconds, with whether the member answered
+     * @param answered called once, within seconds, with whether the member answered
      */
-    public void ask(RaftPeerId other, Consumer<Boolean> heard) {
+    public void ask(RaftPeerId other, Consumer<Boolean> answered) {
         var group = RaftGroupIdProto.newBuilder()
                 .setId(division.getGroup().getGroupId().toByteString());
         var question = ReadIndexRequestProto.newBuilder()
@@ -56,13 +56,13 @@ public record MemberLinks(RaftServer.Division division) {
                     .readIndexAsync(question)
                     .whenCompleteAsync(
                             (_, failure) -> {
-                                heard.accept(isThere(failure));
-                                connectAnew(rpc, other, failure);
+                                answered.accept(isAnswer(failure));
+                                reconnect(rpc, other, failure);
                             },
                             Thread::startVirtualThread);
         } catch (IOException | RuntimeException e) {
             // The member is away or has left the group; it is asked again later.
-            heard.accept(false);
+            answered.accept(false);
         }
     }
 
@@ -70,7 +70,7 @@ public record MemberLinks(RaftServer.Division division) {
      * Ratis reports "not the leader" as an internal error, which counts as an answer. Errors from gRPC itself or from
      * the other member's caller check do not.
      */
-    private static boolean isThere(@Nullable Throwable failure) {
+    private static boolean isAnswer(@Nullable Throwable failure) {
         return failure == null
                 || switch (Status.fromThrowable(failure).getCode()) {
                     case INTERNAL, UNKNOWN -> true;
@@ -79,7 +79,7 @@ public record MemberLinks(RaftServer.Division division) {
     }
 
     /** Gives the next request a new connection, without the backoff of the failed one. */
-    private static void connectAnew(RaftServerRpc rpc, RaftPeerId other, @Nullable Throwable failure) {
+    private static void reconnect(RaftServerRpc rpc, RaftPeerId other, @Nullable Throwable failure) {
         if (failure != null && Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE) {
             rpc.handleException(other, new IOException("not connected", failure), true);
         }

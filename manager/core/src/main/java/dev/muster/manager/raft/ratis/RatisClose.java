@@ -24,25 +24,25 @@ public final class RatisClose {
     private RatisClose() {}
 
     /**
-     * Returns when the server is closed, or after twice the patience.
+     * Returns when the server is closed, or after twice the timeout.
      *
      * @param member the member's name, with which the names of Ratis' threads begin
-     * @param patience the time after which the waiting thread is interrupted, which lets it go on
+     * @param timeout the time after which the waiting thread is interrupted, which lets it go on
      */
-    public static void close(Closeable server, String member, Duration patience) throws IOException {
+    public static void close(Closeable server, String member, Duration timeout) throws IOException {
         var closing = new FutureTask<Void>(() -> {
             server.close();
             return null;
         });
         var closer = Thread.ofPlatform().name("raft-close").daemon().start(closing);
-        if (ended(closer, closing, patience)) {
+        if (ended(closer, closing, timeout)) {
             return;
         }
         LOG.log(WARNING, "Raft seems deadlocked while closing; interrupting it");
         Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith(member + "-impl-thread"))
                 .forEach(Thread::interrupt);
-        if (!ended(closer, closing, patience)) {
+        if (!ended(closer, closing, timeout)) {
             LOG.log(ERROR, "Raft has not closed; continuing without waiting for it");
         }
     }
@@ -51,12 +51,12 @@ public final class RatisClose {
      * Waits for the close; false on timeout. An interrupt does not end the wait and is kept for the caller, because the
      * next steps need the port and the files.
      */
-    private static boolean ended(Thread closer, FutureTask<Void> closing, Duration patience) throws IOException {
+    private static boolean ended(Thread closer, FutureTask<Void> closing, Duration timeout) throws IOException {
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    if (!closer.join(patience)) {
+                    if (!closer.join(timeout)) {
                         return false;
                     }
                     closing.get();
