@@ -28,7 +28,7 @@ final class StartFailure {
     static RaftException of(RaftConfig config, Throwable why) {
         return switch (why) {
             case RaftException known -> known;
-            case DamagedLogException damaged -> new RaftException(damaged.getMessage(), damaged);
+            case DamagedLogException damaged -> new RaftException(String.valueOf(damaged.getMessage()), damaged);
             // The port was taken after the check.
             case ExitUtils.ExitException exit -> cannotListen(config, exit);
             default ->

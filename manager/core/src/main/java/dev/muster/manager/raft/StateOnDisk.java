@@ -55,7 +55,7 @@ public final class StateOnDisk {
             reading.loadSnapshot(Seed.at(directory, epoch));
             reading.applyLog();
         } catch (DamagedLogException e) {
-            throw new RaftException(e.getMessage(), e);
+            throw new RaftException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new RaftException("cannot read the state in " + directory + ": " + e.getMessage(), e);
         }
