@@ -213,7 +213,8 @@ class RoleSwitcherTest {
                 .setSpec(Node.getDefaultInstance().getSpec().toBuilder().setRole(NodeRole.ROLE_MANAGER))
                 .build();
         start(Duration.ofMillis(5));
-        assertThat(switcher.await(NodeRole.ROLE_MANAGER, Duration.ofMillis(200))).isFalse();
+        assertThat(switcher.await(NodeRole.ROLE_MANAGER, Duration.ofMillis(200)))
+                .isFalse();
         assertThat(renewals).hasValue(0);
         assertThat(manager.calls).isEmpty();
     }

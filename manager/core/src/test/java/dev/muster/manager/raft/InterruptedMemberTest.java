@@ -1,11 +1,10 @@
 package dev.muster.manager.raft;
 
-import dev.muster.manager.raft.disk.GroupDirectories;
-
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.manager.raft.TestManagers.Manager;
+import dev.muster.manager.raft.disk.GroupDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

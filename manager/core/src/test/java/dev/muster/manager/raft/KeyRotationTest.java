@@ -1,7 +1,5 @@
 package dev.muster.manager.raft;
 
-import dev.muster.manager.raft.disk.GroupDirectories;
-
 import static dev.muster.manager.raft.TestManagers.AT;
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +8,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.DataKey;
 import dev.muster.manager.raft.TestManagers.Manager;
+import dev.muster.manager.raft.disk.GroupDirectories;
 import dev.muster.manager.state.ChangeSetBuilder;
 import java.nio.file.Path;
 import java.security.SecureRandom;

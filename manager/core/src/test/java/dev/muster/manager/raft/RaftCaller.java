@@ -1,8 +1,7 @@
 package dev.muster.manager.raft;
 
-import dev.muster.manager.raft.disk.GroupDirectories;
-
 import dev.muster.api.NodeRole;
+import dev.muster.manager.raft.disk.GroupDirectories;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;

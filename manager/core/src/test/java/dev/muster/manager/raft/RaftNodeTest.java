@@ -1,7 +1,5 @@
 package dev.muster.manager.raft;
 
-import dev.muster.manager.raft.disk.GroupDirectories;
-
 import static dev.muster.manager.raft.TestManagers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.manager.raft.TestManagers.Manager;
+import dev.muster.manager.raft.disk.GroupDirectories;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;

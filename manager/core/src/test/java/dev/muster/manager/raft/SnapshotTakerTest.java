@@ -18,7 +18,7 @@ class SnapshotTakerTest {
 
     @Test
     void theEntriesForSlowFollowersStayInTheLog(@TempDir Path directory) {
-        assumeTrue(DiskSpace.of(directory).ample(), "the log is kept only while a GB is free");
+        assumeTrue(DiskSpace.of(directory).canKeepLog(), "the log is kept only while a GB is free");
         try (var managers = new TestManagers(directory, 5)) {
             var raft = managers.startLeading("n1").raft();
             var cluster = Cluster.newBuilder().setId(TestManagers.CLUSTER);
