@@ -4,6 +4,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -49,6 +52,8 @@ class ArchitectureTest {
                 "dev.muster.manager.ca",
                 "dev.muster.manager.logs",
                 "dev.muster.manager.gate",
+                "dev.muster.manager.dashboard",
+                "dev.muster.docker.cluster",
                 "dev.muster.worker.agent",
                 "dev.muster.worker.runtime",
                 "dev.muster.worker.image",
@@ -85,6 +90,37 @@ class ArchitectureTest {
                 "dev.muster.stack..",
                 "dev.muster.node..",
                 "dev.muster.cli..");
+    }
+
+    @Test
+    void onlyTheDaemonSeesTheFrontEnds() {
+        for (String frontEnd : List.of("dev.muster.docker..", "dev.muster.manager.dashboard..")) {
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackages(frontEnd, "dev.muster.node..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(frontEnd)
+                    .check(classes);
+        }
+    }
+
+    /** A method of the control API that takes a request is a call. */
+    @Test
+    void frontEndsMakeCallsOnlyThroughTheGate() {
+        var call = DescribedPredicate.<JavaAccess<?>>describe(
+                "a call of the control API",
+                access -> access.getTargetOwner().getPackageName().startsWith("dev.muster.manager.control.")
+                        && access.getTarget() instanceof AccessTarget.CodeUnitAccessTarget method
+                        && method.getRawParameterTypes().stream()
+                                .limit(1)
+                                .anyMatch(type -> type.getName().matches("dev[.]muster[.]api[.].*Request")));
+        noClasses()
+                .that()
+                .resideInAnyPackage("dev.muster.docker..", "dev.muster.manager.dashboard..")
+                .should()
+                .accessTargetWhere(call)
+                .check(classes);
     }
 
     @Test
@@ -201,7 +237,7 @@ class ArchitectureTest {
 
     @Test
     void packagesHaveNoCycles() {
-        for (String module : List.of("manager", "worker", "net", "stack", "cli", "node")) {
+        for (String module : List.of("manager", "worker", "net", "stack", "cli", "docker", "node", "manager.control")) {
             slices().matching("dev.muster." + module + ".(*)..")
                     .should()
                     .beFreeOfCycles()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.cli.Muster;
 import dev.muster.cli.command.Command;
-import dev.muster.manager.access.AccessRules;
 import dev.muster.node.host.DaemonOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,11 +62,9 @@ class ReferencePagesTest {
     @Test
     void routes() throws IOException {
         var page = new StringBuilder("\n| route | least role |\n|---|---|\n");
-        AccessRules.all().entrySet().stream()
-                .filter(route -> !route.getKey().matches("\\w+ /(do|view|lines|terminal|typed|resized|logout)\\b.*"))
-                .sorted(Comparator.comparing(route -> route.getKey().replaceFirst("(\\w+) (.*)", "$2 $1")))
+        DeclaredRoutes.ofApi()
                 .forEach(route ->
-                        route.getValue().user().ifPresent(role -> page.append(row(route.getKey(), role.word()))));
+                        page.append(row(route.name(), route.rule().role().word())));
         check("api.md", page);
     }
 

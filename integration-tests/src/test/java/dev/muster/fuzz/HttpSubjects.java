@@ -3,6 +3,8 @@ package dev.muster.fuzz;
 import dev.muster.http.Access;
 import dev.muster.http.Exchange;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -82,10 +84,10 @@ final class HttpSubjects {
 
     private static String answers(String sent, int pieceBytes) {
         var router = new Router(Access.ROOT)
-                .add("GET", "/items/{id}", HttpSubjects::echo)
-                .add("HEAD", "/items/{id}", HttpSubjects::echo)
-                .add("POST", "/items/{id}", HttpSubjects::echo)
-                .add("POST", "/items/{id...}/tail", HttpSubjects::echo);
+                .add("GET", "/items/{id}", Rule.view(ObjectType.OBJECT), HttpSubjects::echo)
+                .add("HEAD", "/items/{id}", Rule.view(ObjectType.OBJECT), HttpSubjects::echo)
+                .add("POST", "/items/{id}", Rule.view(ObjectType.OBJECT), HttpSubjects::echo)
+                .add("POST", "/items/{id...}/tail", Rule.view(ObjectType.OBJECT), HttpSubjects::echo);
         return new Wire(router).answers(sent, pieceBytes);
     }
 

@@ -1,8 +1,31 @@
 package dev.muster.api;
 
+import static dev.muster.rpc.ObjectType.CLIENT;
+import static dev.muster.rpc.ObjectType.CONFIG;
+import static dev.muster.rpc.ObjectType.NETWORK;
+import static dev.muster.rpc.ObjectType.NODE;
+import static dev.muster.rpc.ObjectType.OBJECT;
+import static dev.muster.rpc.ObjectType.SECRET;
+import static dev.muster.rpc.ObjectType.SERVICE;
+import static dev.muster.rpc.ObjectType.STACK;
+import static dev.muster.rpc.ObjectType.TASK;
+import static dev.muster.rpc.ObjectType.USER;
+import static dev.muster.rpc.ObjectType.VOLUME;
+import static dev.muster.rpc.Recorded.OUTCOME;
+import static dev.muster.rpc.Recorded.SERVICE_VALUES;
+import static dev.muster.rpc.Recorded.TOKENS;
+import static dev.muster.rpc.Recorded.VALUES;
+import static dev.muster.rpc.UserRole.ADMIN;
+import static dev.muster.rpc.UserRole.OPERATOR;
+import static dev.muster.rpc.UserRole.RESPONDER;
+import static dev.muster.rpc.UserRole.VIEWER;
+
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.muster.rpc.Call;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 
 /**
  * All calls of the control API. A reference (an id field of a request) may be an id, a name, or an id prefix.
@@ -14,189 +37,222 @@ public final class ControlCalls {
     private ControlCalls() {}
 
     public static Call<GetClusterRequest, GetClusterResponse> getCluster() {
-        return call("GetCluster", GetClusterRequest.parser(), GetClusterResponse.parser());
+        return call(
+                "GetCluster",
+                Rule.of(VIEWER, "ShowJoinTokens", OBJECT).recording(TOKENS),
+                GetClusterRequest.parser(),
+                GetClusterResponse.parser());
     }
 
     public static Call<UpdateClusterRequest, UpdateClusterResponse> updateCluster() {
-        return call("UpdateCluster", UpdateClusterRequest.parser(), UpdateClusterResponse.parser());
+        return call("UpdateCluster", ADMIN, OBJECT, UpdateClusterRequest.parser(), UpdateClusterResponse.parser());
     }
 
     public static Call<GetUnlockKeyRequest, GetUnlockKeyResponse> getUnlockKey() {
-        return call("GetUnlockKey", GetUnlockKeyRequest.parser(), GetUnlockKeyResponse.parser());
+        return call(
+                "GetUnlockKey",
+                Rule.of(ADMIN, "ShowUnlockKey", OBJECT).recording(OUTCOME),
+                GetUnlockKeyRequest.parser(),
+                GetUnlockKeyResponse.parser());
     }
 
     public static Call<GetNodeRequest, GetNodeResponse> getNode() {
-        return call("GetNode", GetNodeRequest.parser(), GetNodeResponse.parser());
+        return call("GetNode", VIEWER, NODE, GetNodeRequest.parser(), GetNodeResponse.parser());
     }
 
     public static Call<ListNodesRequest, ListNodesResponse> listNodes() {
-        return call("ListNodes", ListNodesRequest.parser(), ListNodesResponse.parser());
+        return call("ListNodes", VIEWER, NODE, ListNodesRequest.parser(), ListNodesResponse.parser());
     }
 
     public static Call<UpdateNodeRequest, UpdateNodeResponse> updateNode() {
-        return call("UpdateNode", UpdateNodeRequest.parser(), UpdateNodeResponse.parser());
+        return call("UpdateNode", ADMIN, NODE, UpdateNodeRequest.parser(), UpdateNodeResponse.parser());
     }
 
     public static Call<RemoveNodeRequest, RemoveNodeResponse> removeNode() {
-        return call("RemoveNode", RemoveNodeRequest.parser(), RemoveNodeResponse.parser());
+        return call("RemoveNode", ADMIN, NODE, RemoveNodeRequest.parser(), RemoveNodeResponse.parser());
     }
 
     public static Call<CreateServiceRequest, CreateServiceResponse> createService() {
-        return call("CreateService", CreateServiceRequest.parser(), CreateServiceResponse.parser());
+        return call("CreateService", OPERATOR, SERVICE, CreateServiceRequest.parser(), CreateServiceResponse.parser());
     }
 
     public static Call<GetServiceRequest, GetServiceResponse> getService() {
-        return call("GetService", GetServiceRequest.parser(), GetServiceResponse.parser());
+        return call(
+                "GetService",
+                Rule.of(VIEWER, "ShowValues", SERVICE).recording(SERVICE_VALUES),
+                GetServiceRequest.parser(),
+                GetServiceResponse.parser());
     }
 
     public static Call<ListServicesRequest, ListServicesResponse> listServices() {
-        return call("ListServices", ListServicesRequest.parser(), ListServicesResponse.parser());
+        return call(
+                "ListServices",
+                Rule.of(VIEWER, "ShowValues", SERVICE).recording(VALUES),
+                ListServicesRequest.parser(),
+                ListServicesResponse.parser());
     }
 
     public static Call<UpdateServiceRequest, UpdateServiceResponse> updateService() {
-        return call("UpdateService", UpdateServiceRequest.parser(), UpdateServiceResponse.parser());
+        return call("UpdateService", RESPONDER, SERVICE, UpdateServiceRequest.parser(), UpdateServiceResponse.parser());
     }
 
     public static Call<PauseUpdateRequest, UpdateServiceResponse> pauseUpdate() {
-        return call("PauseUpdate", PauseUpdateRequest.parser(), UpdateServiceResponse.parser());
+        return call("PauseUpdate", RESPONDER, SERVICE, PauseUpdateRequest.parser(), UpdateServiceResponse.parser());
     }
 
     public static Call<RemoveServiceRequest, RemoveServiceResponse> removeService() {
-        return call("RemoveService", RemoveServiceRequest.parser(), RemoveServiceResponse.parser());
+        return call("RemoveService", OPERATOR, SERVICE, RemoveServiceRequest.parser(), RemoveServiceResponse.parser());
     }
 
     /** Answers with a stream. Managers also forward this call to their leader, over gRPC. */
     public static Call<ServiceLogsRequest, ServiceLogsResponse> serviceLogs() {
-        return call("ServiceLogs", ServiceLogsRequest.parser(), ServiceLogsResponse.parser());
+        return call("ServiceLogs", VIEWER, SERVICE, ServiceLogsRequest.parser(), ServiceLogsResponse.parser());
     }
 
     /** A bidirectional stream. The first request is the order. */
     public static Call<ExecInput, ExecOutput> exec() {
-        return call("Exec", ExecInput.parser(), ExecOutput.parser());
+        return call("Exec", OPERATOR, TASK, ExecInput.parser(), ExecOutput.parser());
     }
 
     public static Call<GetTaskRequest, GetTaskResponse> getTask() {
-        return call("GetTask", GetTaskRequest.parser(), GetTaskResponse.parser());
+        return call(
+                "GetTask",
+                Rule.of(VIEWER, "ShowValues", TASK).recording(VALUES),
+                GetTaskRequest.parser(),
+                GetTaskResponse.parser());
     }
 
     public static Call<ListTasksRequest, ListTasksResponse> listTasks() {
-        return call("ListTasks", ListTasksRequest.parser(), ListTasksResponse.parser());
+        return call(
+                "ListTasks",
+                Rule.of(VIEWER, "ShowValues", TASK).recording(VALUES),
+                ListTasksRequest.parser(),
+                ListTasksResponse.parser());
     }
 
     public static Call<CreateSecretRequest, CreateSecretResponse> createSecret() {
-        return call("CreateSecret", CreateSecretRequest.parser(), CreateSecretResponse.parser());
+        return call("CreateSecret", OPERATOR, SECRET, CreateSecretRequest.parser(), CreateSecretResponse.parser());
     }
 
     public static Call<GetSecretRequest, GetSecretResponse> getSecret() {
-        return call("GetSecret", GetSecretRequest.parser(), GetSecretResponse.parser());
+        return call("GetSecret", VIEWER, SECRET, GetSecretRequest.parser(), GetSecretResponse.parser());
     }
 
     public static Call<ListSecretsRequest, ListSecretsResponse> listSecrets() {
-        return call("ListSecrets", ListSecretsRequest.parser(), ListSecretsResponse.parser());
+        return call("ListSecrets", VIEWER, SECRET, ListSecretsRequest.parser(), ListSecretsResponse.parser());
     }
 
     public static Call<UpdateSecretRequest, UpdateSecretResponse> updateSecret() {
-        return call("UpdateSecret", UpdateSecretRequest.parser(), UpdateSecretResponse.parser());
+        return call("UpdateSecret", OPERATOR, SECRET, UpdateSecretRequest.parser(), UpdateSecretResponse.parser());
     }
 
     public static Call<RemoveSecretRequest, RemoveSecretResponse> removeSecret() {
-        return call("RemoveSecret", RemoveSecretRequest.parser(), RemoveSecretResponse.parser());
+        return call("RemoveSecret", OPERATOR, SECRET, RemoveSecretRequest.parser(), RemoveSecretResponse.parser());
     }
 
     public static Call<CreateConfigRequest, CreateConfigResponse> createConfig() {
-        return call("CreateConfig", CreateConfigRequest.parser(), CreateConfigResponse.parser());
+        return call("CreateConfig", OPERATOR, CONFIG, CreateConfigRequest.parser(), CreateConfigResponse.parser());
     }
 
     public static Call<GetConfigRequest, GetConfigResponse> getConfig() {
-        return call("GetConfig", GetConfigRequest.parser(), GetConfigResponse.parser());
+        return call("GetConfig", VIEWER, CONFIG, GetConfigRequest.parser(), GetConfigResponse.parser());
     }
 
     public static Call<ListConfigsRequest, ListConfigsResponse> listConfigs() {
-        return call("ListConfigs", ListConfigsRequest.parser(), ListConfigsResponse.parser());
+        return call("ListConfigs", VIEWER, CONFIG, ListConfigsRequest.parser(), ListConfigsResponse.parser());
     }
 
     public static Call<UpdateConfigRequest, UpdateConfigResponse> updateConfig() {
-        return call("UpdateConfig", UpdateConfigRequest.parser(), UpdateConfigResponse.parser());
+        return call("UpdateConfig", OPERATOR, CONFIG, UpdateConfigRequest.parser(), UpdateConfigResponse.parser());
     }
 
     public static Call<RemoveConfigRequest, RemoveConfigResponse> removeConfig() {
-        return call("RemoveConfig", RemoveConfigRequest.parser(), RemoveConfigResponse.parser());
+        return call("RemoveConfig", OPERATOR, CONFIG, RemoveConfigRequest.parser(), RemoveConfigResponse.parser());
     }
 
     public static Call<CreateNetworkRequest, CreateNetworkResponse> createNetwork() {
-        return call("CreateNetwork", CreateNetworkRequest.parser(), CreateNetworkResponse.parser());
+        return call("CreateNetwork", OPERATOR, NETWORK, CreateNetworkRequest.parser(), CreateNetworkResponse.parser());
     }
 
     public static Call<GetNetworkRequest, GetNetworkResponse> getNetwork() {
-        return call("GetNetwork", GetNetworkRequest.parser(), GetNetworkResponse.parser());
+        return call("GetNetwork", VIEWER, NETWORK, GetNetworkRequest.parser(), GetNetworkResponse.parser());
     }
 
     public static Call<ListNetworksRequest, ListNetworksResponse> listNetworks() {
-        return call("ListNetworks", ListNetworksRequest.parser(), ListNetworksResponse.parser());
+        return call("ListNetworks", VIEWER, NETWORK, ListNetworksRequest.parser(), ListNetworksResponse.parser());
     }
 
     public static Call<RemoveNetworkRequest, RemoveNetworkResponse> removeNetwork() {
-        return call("RemoveNetwork", RemoveNetworkRequest.parser(), RemoveNetworkResponse.parser());
+        return call("RemoveNetwork", OPERATOR, NETWORK, RemoveNetworkRequest.parser(), RemoveNetworkResponse.parser());
     }
 
     /** Lists the volumes on the disk of one node. */
     public static Call<ListVolumesRequest, ListVolumesResponse> listVolumes() {
-        return call("ListVolumes", ListVolumesRequest.parser(), ListVolumesResponse.parser());
+        return call("ListVolumes", VIEWER, VOLUME, ListVolumesRequest.parser(), ListVolumesResponse.parser());
     }
 
     public static Call<RemoveVolumeRequest, RemoveVolumeResponse> removeVolume() {
-        return call("RemoveVolume", RemoveVolumeRequest.parser(), RemoveVolumeResponse.parser());
+        return call("RemoveVolume", OPERATOR, VOLUME, RemoveVolumeRequest.parser(), RemoveVolumeResponse.parser());
     }
 
     /** Applies all objects of a stack in one atomic change. */
     public static Call<ApplyStackRequest, ApplyStackResponse> applyStack() {
-        return call("ApplyStack", ApplyStackRequest.parser(), ApplyStackResponse.parser());
+        return call("ApplyStack", OPERATOR, STACK, ApplyStackRequest.parser(), ApplyStackResponse.parser());
     }
 
     public static Call<RemoveStackRequest, RemoveStackResponse> removeStack() {
-        return call("RemoveStack", RemoveStackRequest.parser(), RemoveStackResponse.parser());
+        return call("RemoveStack", OPERATOR, STACK, RemoveStackRequest.parser(), RemoveStackResponse.parser());
     }
 
     public static Call<CreateClientRequest, CreateClientResponse> createClient() {
-        return call("CreateClient", CreateClientRequest.parser(), CreateClientResponse.parser());
+        return call("CreateClient", ADMIN, CLIENT, CreateClientRequest.parser(), CreateClientResponse.parser());
     }
 
     public static Call<ListClientsRequest, ListClientsResponse> listClients() {
-        return call("ListClients", ListClientsRequest.parser(), ListClientsResponse.parser());
+        return call("ListClients", ADMIN, CLIENT, ListClientsRequest.parser(), ListClientsResponse.parser());
     }
 
     public static Call<RemoveClientRequest, RemoveClientResponse> removeClient() {
-        return call("RemoveClient", RemoveClientRequest.parser(), RemoveClientResponse.parser());
+        return call("RemoveClient", ADMIN, CLIENT, RemoveClientRequest.parser(), RemoveClientResponse.parser());
     }
 
     /** Lists the recorded actions and their actors. */
     public static Call<ListAuditRequest, ListAuditResponse> listAudit() {
-        return call("ListAudit", ListAuditRequest.parser(), ListAuditResponse.parser());
+        return call("ListAudit", ADMIN, OBJECT, ListAuditRequest.parser(), ListAuditResponse.parser());
     }
 
     public static Call<CreateUserRequest, CreateUserResponse> createUser() {
-        return call("CreateUser", CreateUserRequest.parser(), CreateUserResponse.parser());
+        return call("CreateUser", ADMIN, USER, CreateUserRequest.parser(), CreateUserResponse.parser());
     }
 
     public static Call<ListUsersRequest, ListUsersResponse> listUsers() {
-        return call("ListUsers", ListUsersRequest.parser(), ListUsersResponse.parser());
+        return call("ListUsers", ADMIN, USER, ListUsersRequest.parser(), ListUsersResponse.parser());
     }
 
     public static Call<UpdateUserRequest, UpdateUserResponse> updateUser() {
-        return call("UpdateUser", UpdateUserRequest.parser(), UpdateUserResponse.parser());
+        return call("UpdateUser", ADMIN, USER, UpdateUserRequest.parser(), UpdateUserResponse.parser());
     }
 
     public static Call<RemoveUserRequest, RemoveUserResponse> removeUser() {
-        return call("RemoveUser", RemoveUserRequest.parser(), RemoveUserResponse.parser());
+        return call("RemoveUser", ADMIN, USER, RemoveUserRequest.parser(), RemoveUserResponse.parser());
     }
 
     /** Lists the kept revisions of a service. */
     public static Call<ServiceHistoryRequest, ServiceHistoryResponse> serviceHistory() {
-        return call("ServiceHistory", ServiceHistoryRequest.parser(), ServiceHistoryResponse.parser());
+        return call(
+                "ServiceHistory",
+                Rule.of(VIEWER, "ShowValues", SERVICE).recording(SERVICE_VALUES),
+                ServiceHistoryRequest.parser(),
+                ServiceHistoryResponse.parser());
     }
 
     private static <Q extends MessageLite, R extends MessageLite> Call<Q, R> call(
-            String method, Parser<Q> requests, Parser<R> responses) {
-        return new Call<>("muster.v1.Control/" + method, requests, responses);
+            String method, UserRole role, ObjectType type, Parser<Q> requests, Parser<R> responses) {
+        return call(method, Rule.of(role, method, type), requests, responses);
+    }
+
+    private static <Q extends MessageLite, R extends MessageLite> Call<Q, R> call(
+            String method, Rule rule, Parser<Q> requests, Parser<R> responses) {
+        return new Call<>("muster.v1.Control/" + method, rule, requests, responses);
     }
 }

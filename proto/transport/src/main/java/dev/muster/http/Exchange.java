@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * One request and its response. Used by one handler thread; the response is started by exactly one of {@link #respond},
@@ -101,17 +102,24 @@ public interface Exchange {
 
     /** The same exchange under another path, with the values from the prefix as path parameters. */
     default Exchange at(String path, Map<String, String> parameters) {
-        return new RoutedExchange(this, path, parameters, Optional.empty(), Optional.empty());
+        return new RoutedExchange(this, path, parameters, Optional.empty(), Optional.empty(), UnaryOperator.identity());
     }
 
     /** The same exchange with its caller set. */
     default Exchange by(HttpCaller caller) {
-        return new RoutedExchange(this, path(), Map.of(), Optional.of(caller), Optional.empty());
+        return new RoutedExchange(
+                this, path(), Map.of(), Optional.of(caller), Optional.empty(), UnaryOperator.identity());
     }
 
     /** The same exchange for another reader, after the start of its body has been read. */
     default Exchange unread(byte[] start) {
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), body());
-        return new RoutedExchange(this, path(), Map.of(), Optional.empty(), Optional.of(whole));
+        return new RoutedExchange(
+                this, path(), Map.of(), Optional.empty(), Optional.of(whole), UnaryOperator.identity());
+    }
+
+    /** The same exchange, with a filter for the body of a whole response of the type {@code application/json}. */
+    default Exchange filteringJson(UnaryOperator<byte[]> filter) {
+        return new RoutedExchange(this, path(), Map.of(), Optional.empty(), Optional.empty(), filter);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * An exchange with another path, with the parameters that the route's pattern matched, and with the caller once that is
@@ -18,7 +19,8 @@ record RoutedExchange(
         String path,
         Map<String, String> parameters,
         Optional<HttpCaller> known,
-        Optional<InputStream> content)
+        Optional<InputStream> content,
+        UnaryOperator<byte[]> jsonFilter)
         implements Exchange {
     @Override
     public String method() {
@@ -84,7 +86,7 @@ record RoutedExchange(
 
     @Override
     public void respond(int status, String contentType, byte[] body) throws IOException {
-        inner.respond(status, contentType, body);
+        inner.respond(status, contentType, contentType.startsWith("application/json") ? jsonFilter.apply(body) : body);
     }
 
     @Override

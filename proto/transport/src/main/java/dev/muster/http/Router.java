@@ -1,5 +1,6 @@
 package dev.muster.http;
 
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,18 +15,13 @@ import java.util.Optional;
  * afterwards it is only read.
  */
 public final class Router implements Handler {
-    private record Route(String method, List<String> segments, Handler handler) {
-        /** The name by which an {@link Access} knows the route. */
-        String name() {
-            return method + " /" + String.join("/", segments);
-        }
-
+    private record Entry(Route route, List<String> segments, Handler handler) {
         int literals() {
             return (int) segments.stream().filter(s -> !s.startsWith("{")).count();
         }
     }
 
-    private final List<Route> routes = new ArrayList<>();
+    private final List<Entry> routes = new ArrayList<>();
     private final Access access;
 
     /** @param access checks each request, after its route is found */
@@ -33,33 +29,30 @@ public final class Router implements Handler {
         this.access = access;
     }
 
-    /**
-     * Adds a route.
-     *
-     * @param method in upper case; a {@code GET} route does not serve {@code HEAD}
-     * @param pattern like {@code /services/{id}/update}
-     */
-    public Router add(String method, String pattern, Handler handler) {
-        if (!pattern.startsWith("/")) {
-            throw new IllegalArgumentException("a route's pattern begins with a slash: " + pattern);
-        }
-        Route route = new Route(method, split(pattern), handler);
-        access.expect(route.name());
-        routes.add(route);
+    public Router add(String method, String pattern, Rule rule, Handler handler) {
+        return add(new Route(method, pattern, rule), handler);
+    }
+
+    public Router add(Route route, Handler handler) {
+        routes.add(new Entry(route, split(route.pattern()), handler));
         routes.sort((a, b) -> Integer.compare(b.literals(), a.literals()));
         return this;
+    }
+
+    public List<Route> routes() {
+        return routes.stream().map(Entry::route).toList();
     }
 
     @Override
     public void handle(Exchange exchange) throws IOException {
         List<String> path = split(exchange.path());
-        for (Route route : routes) {
-            if (!route.method.equals(exchange.method())) {
+        for (Entry entry : routes) {
+            if (!entry.route.method().equals(exchange.method())) {
                 continue;
             }
-            Optional<Map<String, String>> parameters = match(route.segments, path);
+            Optional<Map<String, String>> parameters = match(entry.segments, path);
             if (parameters.isPresent()) {
-                access.let(route.name(), exchange.at(exchange.path(), parameters.get()), route.handler);
+                access.let(entry.route, exchange.at(exchange.path(), parameters.get()), entry.handler);
                 return;
             }
         }

@@ -37,7 +37,7 @@ public final class RpcRoutes {
     /** A call with a streaming answer; runs until the stream ends. */
     @FunctionalInterface
     public interface StreamingCall<Q, R> {
-        void call(Q request, Responses<R> responses) throws IOException;
+        void call(HttpCaller caller, Q request, Responses<R> responses) throws IOException;
     }
 
     /** A call with a streaming request and one answer. */
@@ -60,7 +60,7 @@ public final class RpcRoutes {
     /** Adds a call with one answer, which depends on the caller. */
     public <Q extends MessageLite, R extends MessageLite> RpcRoutes unary(
             Call<Q, R> declared, BiFunction<HttpCaller, Q, R> call) {
-        router.add("POST", declared.path(), exchange -> {
+        router.add(Route.of(declared), exchange -> {
             byte[] answer;
             try {
                 requireType(exchange, UNARY);
@@ -86,7 +86,7 @@ public final class RpcRoutes {
      */
     public <Q extends MessageLite, R extends MessageLite> RpcRoutes conversation(
             Call<Q, R> declared, BiFunction<HttpCaller, Q, Conversation<Q, R>> call) {
-        router.add("POST", declared.path(), exchange -> {
+        router.add(Route.of(declared), exchange -> {
             Conversation<Q, R> begun;
             try {
                 requireType(exchange, UNARY);
@@ -110,14 +110,14 @@ public final class RpcRoutes {
      */
     public <Q extends MessageLite, R extends MessageLite> RpcRoutes serverStreaming(
             Call<Q, R> declared, StreamingCall<Q, R> call) {
-        router.add("POST", declared.path(), exchange -> {
+        router.add(Route.of(declared), exchange -> {
             requireType(exchange, STREAMING);
             Q request = parse(declared, enveloped(exchange));
             exchange.onClientGone(Thread.currentThread()::interrupt);
             try (OutputStream out = exchange.stream(200, STREAMING)) {
                 String end = "{}";
                 try {
-                    call.call(request, response -> envelope(out, 0, response.toByteArray()));
+                    call.call(exchange.caller(), request, response -> envelope(out, 0, response.toByteArray()));
                 } catch (RuntimeException e) {
                     end = "{\"error\":" + json(failure(declared, e)) + "}";
                 }
@@ -130,7 +130,7 @@ public final class RpcRoutes {
     /** Adds a call with any number of requests and one answer, which comes when all of them have been read. */
     public <Q extends MessageLite, R extends MessageLite> RpcRoutes clientStreaming(
             Call<Q, R> declared, StreamedCall<Q, R> call) {
-        router.add("POST", declared.path(), exchange -> {
+        router.add(Route.of(declared), exchange -> {
             requireType(exchange, STREAMING);
             var in = new DataInputStream(exchange.body());
             Optional<R> answer = Optional.empty();

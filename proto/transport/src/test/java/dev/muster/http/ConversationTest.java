@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.StringValue;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
+import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
+import dev.muster.rpc.Rule;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(30)
 class ConversationTest {
     private static final Call<StringValue, StringValue> TALK =
-            new Call<>("t.Talk/Begin", StringValue.parser(), StringValue.parser());
+            new Call<>("t.Talk/Begin", Rule.view(ObjectType.OBJECT), StringValue.parser(), StringValue.parser());
     private static final String LAST = "bye";
 
     @TempDir

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
 import dev.muster.rpc.Call;
+import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
+import dev.muster.rpc.Rule;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -35,6 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class HttpServerTest {
+    private static final Rule RULE = Rule.view(ObjectType.OBJECT);
+
     @TempDir
     Path dir;
 
@@ -54,42 +57,10 @@ class HttpServerTest {
         server.close();
     }
 
-    private record Client(SocketChannel channel, OutputStream out, InputStream in) implements AutoCloseable {
-        Client send(String text) throws IOException {
-            out.write(text.getBytes(UTF_8));
-            return this;
-        }
-
-        String line() throws IOException {
-            var line = new ByteArrayOutputStream();
-            for (int b = in.read(); b >= 0 && b != '\n'; b = in.read()) {
-                line.write(b);
-            }
-            return line.toString(UTF_8).stripTrailing();
-        }
-
-        /** The status line, then the body of a response that has a content length. */
-        String response() throws IOException {
-            String status = line();
-            int length = 0;
-            for (String header = line(); !header.isEmpty(); header = line()) {
-                if (header.toLowerCase(java.util.Locale.ROOT).startsWith("content-length:")) {
-                    length = Integer.parseInt(header.substring(15).trim());
-                }
-            }
-            return status + " | " + new String(in.readNBytes(length), UTF_8);
-        }
-
-        @Override
-        public void close() throws IOException {
-            channel.close();
-        }
-    }
-
-    private Client connect() throws IOException {
+    private RawClient connect() throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         channel.connect(UnixDomainSocketAddress.of(socket));
-        return new Client(channel, Channels.newOutputStream(channel), Channels.newInputStream(channel));
+        return new RawClient(channel, Channels.newOutputStream(channel), Channels.newInputStream(channel));
     }
 
     private static void text(Exchange exchange, String text) throws IOException {
@@ -104,8 +75,8 @@ class HttpServerTest {
 
     @Test
     void aUrlThatCannotBeDecodedIsTheClientsFault() throws IOException {
-        router.add("GET", "/things", e -> text(e, e.query("q").orElse("-")));
-        try (Client client = connect()) {
+        router.add("GET", "/things", RULE, e -> text(e, e.query("q").orElse("-")));
+        try (RawClient client = connect()) {
             assertThat(client.send("GET /%zz HTTP/1.1\r\n\r\n").response())
                     .startsWith("HTTP/1.1 400 Bad Request | {\"message\":\"invalid URL: ");
             assertThat(client.send("GET /things?q=% HTTP/1.1\r\n\r\n").response())
@@ -118,9 +89,10 @@ class HttpServerTest {
         router.add(
                 "GET",
                 "/things/{id}",
+                RULE,
                 e -> text(e, e.pathParameter("id") + e.query("q").orElse("-")));
-        router.add("POST", "/echo", e -> text(e, new String(e.bodyBytes(100), UTF_8)));
-        try (Client client = connect()) {
+        router.add("POST", "/echo", RULE, e -> text(e, new String(e.bodyBytes(100), UTF_8)));
+        try (RawClient client = connect()) {
             assertThat(client.send("GET /things/a%2Fb?q=1 HTTP/1.1\r\nHost: x\r\n\r\n")
                             .response())
                     .isEqualTo("HTTP/1.1 404 Not Found | {\"message\":\"page not found\"}");
@@ -137,9 +109,9 @@ class HttpServerTest {
 
     @Test
     void literalSegmentsWinAndARestPatternTakesSlashes() throws IOException {
-        router.add("GET", "/x/{name...}/json", e -> text(e, "rest " + e.pathParameter("name")));
-        router.add("GET", "/x/fixed/json", e -> text(e, "fixed"));
-        try (Client client = connect()) {
+        router.add("GET", "/x/{name...}/json", RULE, e -> text(e, "rest " + e.pathParameter("name")));
+        router.add("GET", "/x/fixed/json", RULE, e -> text(e, "fixed"));
+        try (RawClient client = connect()) {
             assertThat(client.send("GET /x/fixed/json HTTP/1.1\r\n\r\n").response())
                     .endsWith("| fixed");
             assertThat(client.send("GET /x/a/b/c/json HTTP/1.1\r\n\r\n").response())
@@ -149,11 +121,11 @@ class HttpServerTest {
 
     @Test
     void saysWhatIsWrong() throws IOException {
-        router.add("POST", "/small", e -> text(e, "" + e.bodyBytes(3).length));
-        router.add("GET", "/broken", e -> {
+        router.add("POST", "/small", RULE, e -> text(e, "" + e.bodyBytes(3).length));
+        router.add("GET", "/broken", RULE, e -> {
             throw new IllegalStateException("it \"broke\"\n");
         });
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             assertThat(client.send("GET /broken HTTP/1.1\r\n\r\n").response())
                     .isEqualTo("HTTP/1.1 500 Internal Server Error | {\"message\":\"it \\\"broke\\\"\\n\"}");
             assertThat(client.send("POST /small HTTP/1.1\r\nContent-Length: 4\r\n\r\nabcd")
@@ -161,7 +133,7 @@ class HttpServerTest {
                     .contains(" 413 ")
                     .contains("larger than 3 bytes");
         }
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             assertThat(client.send("nonsense\r\n\r\n").response()).startsWith("HTTP/1.1 400 ");
         }
     }
@@ -170,7 +142,7 @@ class HttpServerTest {
     void aSlowReaderHoldsBackTheHandlerInsteadOfFillingMemory() throws IOException {
         var written = new AtomicLong();
         long total = 64L * 1024 * 1024;
-        router.add("GET", "/stream", e -> {
+        router.add("GET", "/stream", RULE, e -> {
             try (OutputStream out = e.stream(200, "application/octet-stream")) {
                 byte[] block = new byte[64 * 1024];
                 for (long done = 0; done < total; done += block.length) {
@@ -179,7 +151,7 @@ class HttpServerTest {
                 }
             }
         });
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             client.send("GET /stream HTTP/1.1\r\n\r\n");
             assertThat(client.line()).isEqualTo("HTTP/1.1 200 OK");
             long before = -1;
@@ -201,7 +173,7 @@ class HttpServerTest {
     @Test
     void noticesAClientThatLeavesDuringAStream() throws Exception {
         var gone = new CountDownLatch(1);
-        router.add("GET", "/follow", e -> {
+        router.add("GET", "/follow", RULE, e -> {
             try (OutputStream out = e.stream(200, "text/plain")) {
                 e.onClientGone(gone::countDown);
                 out.write("first".getBytes(UTF_8));
@@ -210,7 +182,7 @@ class HttpServerTest {
                 Thread.currentThread().interrupt();
             }
         });
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             client.send("GET /follow HTTP/1.1\r\n\r\n");
             assertThat(client.line()).isEqualTo("HTTP/1.1 200 OK");
             while (!client.line().isEmpty()) {
@@ -225,13 +197,13 @@ class HttpServerTest {
     /** With one of these sizes, the handler ends while its last bytes wait for room in the socket. */
     @Test
     void aStreamReachesASlowClientWholeBeforeTheConnectionCloses() throws Exception {
-        router.add("GET", "/long/{size}", e -> {
+        router.add("GET", "/long/{size}", RULE, e -> {
             try (OutputStream out = e.stream(200, "text/plain")) {
                 out.write(new byte[Integer.parseInt(e.pathParameter("size"))]);
             }
         });
         for (int size = 30_000; size < 500_000; size += 30_000) {
-            try (Client client = connect()) {
+            try (RawClient client = connect()) {
                 client.send("GET /long/" + size + " HTTP/1.1\r\nConnection: close\r\n\r\n");
                 // The client is slow. A longer or shorter pause cannot make a correct server fail.
                 LockSupport.parkNanos(100_000_000);
@@ -243,12 +215,12 @@ class HttpServerTest {
 
     @Test
     void aStreamHasNoChunksInTheOldProtocol() throws IOException {
-        router.add("GET", "/follow", e -> {
+        router.add("GET", "/follow", RULE, e -> {
             try (OutputStream out = e.stream(200, "text/plain")) {
                 out.write("all of it".getBytes(UTF_8));
             }
         });
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             client.send("GET /follow HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
             assertThat(new String(client.in().readAllBytes(), UTF_8)).endsWith("\r\n\r\nall of it");
         }
@@ -256,13 +228,13 @@ class HttpServerTest {
 
     @Test
     void aHijackedConnectionOutlivesTheHalfClose() throws IOException {
-        router.add("POST", "/attach", e -> {
+        router.add("POST", "/attach", RULE, e -> {
             try (Duplex duplex = e.hijack("application/vnd.raw")) {
                 byte[] all = duplex.input().readAllBytes();
                 duplex.output().write(("got " + all.length).getBytes(UTF_8));
             }
         });
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             client.send(
                     "POST /attach HTTP/1.1\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: 2\r\n\r\n{}early");
             assertThat(client.line()).isEqualTo("HTTP/1.1 101 UPGRADED");
@@ -280,13 +252,13 @@ class HttpServerTest {
     @ValueSource(ints = {256, 320, 384, 448})
     void moreThanASocketHoldsArrivesAfterTheHalfClose(int kibibytes) throws IOException {
         int much = kibibytes << 10;
-        router.add("POST", "/attach", e -> {
+        router.add("POST", "/attach", RULE, e -> {
             try (Duplex duplex = e.hijack("application/vnd.raw")) {
                 duplex.input().readAllBytes();
                 duplex.output().write(new byte[much]);
             }
         });
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             client.send("POST /attach HTTP/1.1\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n");
             while (!client.line().isEmpty()) {
                 // the head
@@ -313,13 +285,13 @@ class HttpServerTest {
             }
             return StringValue.of(all.toString());
         });
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             sendAll(client, "ab", "c");
             assertThat(envelope(client))
                     .isEqualTo("0 " + new String(StringValue.of("abc").toByteArray(), UTF_8));
             assertThat(envelope(client)).isEqualTo("2 {}");
         }
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             // More than sockets buffer: a server that stopped reading could never get its answer through.
             sendAll(client, "", "x".repeat(4_000_000));
             assertThat(envelope(client))
@@ -327,7 +299,7 @@ class HttpServerTest {
         }
     }
 
-    private static void sendAll(Client client, String... values) throws IOException {
+    private static void sendAll(RawClient client, String... values) throws IOException {
         var body = new ByteArrayOutputStream();
         for (String value : values) {
             byte[] message = StringValue.of(value).toByteArray();
@@ -352,13 +324,13 @@ class HttpServerTest {
                     }
                     return q;
                 })
-                .serverStreaming(call("t.Echo/Repeat"), (q, r) -> {
+                .serverStreaming(call("t.Echo/Repeat"), (_, q, r) -> {
                     r.send(q);
                     r.send(q);
                     throw new IllegalArgumentException("unforeseen");
                 });
         byte[] hello = StringValue.of("hello").toByteArray();
-        try (Client client = connect()) {
+        try (RawClient client = connect()) {
             client.send("POST /t.Echo/Say HTTP/1.1\r\nContent-Type: application/proto\r\nContent-Length: "
                     + hello.length + "\r\n\r\n");
             client.out().write(hello);
@@ -384,11 +356,11 @@ class HttpServerTest {
     }
 
     private static Call<StringValue, StringValue> call(String name) {
-        return new Call<>(name, StringValue.parser(), StringValue.parser());
+        return new Call<>(name, RULE, StringValue.parser(), StringValue.parser());
     }
 
     /** One envelope that came as one chunk. */
-    private static String envelope(Client client) throws IOException {
+    private static String envelope(RawClient client) throws IOException {
         int chunk = Integer.parseInt(client.line(), 16);
         var in = new DataInputStream(client.in());
         String envelope = in.readUnsignedByte() + " ";

@@ -3,6 +3,8 @@ package dev.muster.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -20,12 +22,13 @@ class ServerCloseTest {
         var uncaught = new CopyOnWriteArrayList<Throwable>();
         var handler = new CompletableFuture<Thread>();
         var closed = new Semaphore(0);
-        var server = new HttpServer(new Router(Access.ROOT).add("GET", "/slow", exchange -> {
-            exchange.respond(204);
-            Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> uncaught.add(failure));
-            handler.complete(Thread.currentThread());
-            closed.acquireUninterruptibly();
-        }));
+        var server =
+                new HttpServer(new Router(Access.ROOT).add("GET", "/slow", Rule.view(ObjectType.OBJECT), exchange -> {
+                    exchange.respond(204);
+                    Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> uncaught.add(failure));
+                    handler.complete(Thread.currentThread());
+                    closed.acquireUninterruptibly();
+                }));
         Thread thread;
         try (server) {
             server.listen(dir.resolve("http.sock"));

@@ -7,6 +7,7 @@ import dev.muster.api.JoinRequest;
 import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveRequest;
 import dev.muster.api.LeaveResponse;
+import dev.muster.api.NodeCalls;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UnlockResponse;
 import dev.muster.docker.form.MembershipForms;
@@ -43,17 +44,17 @@ public final class DockerMembership {
     }
 
     public void addTo(Router router) {
-        router.add("POST", "/swarm/init", this::init)
-                .add("POST", "/swarm/join", exchange -> {
+        router.add("POST", "/swarm/init", NodeCalls.init().rule().named("InitSwarm"), this::init)
+                .add("POST", "/swarm/join", NodeCalls.join().rule().named("JoinSwarm"), exchange -> {
                     ask(join, new DockerRequest(exchange).body(MembershipForms.JOIN));
                     exchange.respond(200);
                 })
-                .add("POST", "/swarm/leave", exchange -> {
+                .add("POST", "/swarm/leave", NodeCalls.leave().rule().named("LeaveSwarm"), exchange -> {
                     boolean force = new DockerRequest(exchange).isOn("force");
                     ask(leave, LeaveRequest.newBuilder().setForce(force).build());
                     exchange.respond(200);
                 })
-                .add("POST", "/swarm/unlock", exchange -> {
+                .add("POST", "/swarm/unlock", NodeCalls.unlock().rule().named("UnlockSwarm"), exchange -> {
                     ask(unlock, new DockerRequest(exchange).body(MembershipForms.UNLOCK));
                     exchange.respond(200);
                 });

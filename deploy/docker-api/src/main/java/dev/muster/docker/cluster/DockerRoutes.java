@@ -9,8 +9,9 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.gate.Visible;
+import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Serves control calls as routes of the Docker API, with Docker's status codes and error format. */
+/** Serves control calls as routes of the Docker API, with Docker's status codes and error format. A route has the rule of its call. */
 final class DockerRoutes {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -44,29 +45,31 @@ final class DockerRoutes {
     }
 
     /** Adds a route that reads. */
-    void get(String pattern, BiFunction<Control, DockerRequest, JsonNode> read) {
-        router.add("GET", pattern, exchange -> {
+    void get(String pattern, Rule rule, BiFunction<Calls, DockerRequest, JsonNode> read) {
+        router.add("GET", pattern, rule, exchange -> {
             JsonNode body;
             try {
-                body = read.apply(control.get(), new DockerRequest(exchange));
+                body = read.apply(calls(exchange), new DockerRequest(exchange));
             } catch (ControlFailure failure) {
                 throw new HttpFailure(failure.code().httpStatus(), failure.text());
             }
-            respond(exchange, 200, Visible.to(exchange.caller(), body));
+            respond(exchange, 200, body);
         });
     }
 
     /** Adds a route that reads, with a local response for when this node is not a manager. */
     void get(
             String pattern,
-            BiFunction<Control, DockerRequest, JsonNode> read,
+            Rule rule,
+            BiFunction<Calls, DockerRequest, JsonNode> read,
             Function<DockerRequest, JsonNode> elsewhere) {
-        router.add("GET", pattern, exchange -> {
+        router.add("GET", pattern, rule, exchange -> {
             var request = new DockerRequest(exchange);
             Optional<Control> manager = manager(control);
             JsonNode body;
             try {
-                body = manager.map(asked -> read.apply(asked, request)).orElseGet(() -> elsewhere.apply(request));
+                body = manager.map(asked -> read.apply(new Calls(asked, exchange.caller()), request))
+                        .orElseGet(() -> elsewhere.apply(request));
             } catch (ControlFailure failure) {
                 throw new HttpFailure(failure.code().httpStatus(), failure.text());
             }
@@ -75,18 +78,22 @@ final class DockerRoutes {
     }
 
     /** Adds a route that returns a list, which may be long. */
-    void list(String pattern, BiFunction<Control, DockerRequest, Stream<Json>> read) {
-        router.add("GET", pattern, exchange -> {
+    void list(String pattern, Rule rule, BiFunction<Calls, DockerRequest, Stream<Json>> read) {
+        router.add("GET", pattern, rule, exchange -> {
             try {
-                JsonList.send(exchange, read.apply(control.get(), new DockerRequest(exchange)));
+                JsonList.send(exchange, read.apply(calls(exchange), new DockerRequest(exchange)));
             } catch (ControlFailure failure) {
                 throw new HttpFailure(failure.code().httpStatus(), failure.text());
             }
         });
     }
 
+    private Calls calls(Exchange exchange) {
+        return new Calls(control.get(), exchange.caller());
+    }
+
     /** Empty while this node is not a manager. */
-    static Optional<Control> manager(Supplier<Control> control) {
+    private static Optional<Control> manager(Supplier<Control> control) {
         try {
             return Optional.of(control.get());
         } catch (ControlFailure _) {
@@ -106,18 +113,20 @@ final class DockerRoutes {
     }
 
     /** Adds a route that makes a change and responds with a body. */
-    void post(String pattern, int status, BiFunction<Control, DockerRequest, JsonNode> change) {
-        router.add("POST", pattern, exchange -> respond(exchange, status, changed(exchange, change)));
+    void post(String pattern, Rule rule, int status, BiFunction<Calls, DockerRequest, JsonNode> change) {
+        router.add("POST", pattern, rule, exchange -> respond(exchange, status, changed(exchange, change)));
     }
 
     /** Adds a route that makes a change, with a local response for when this node is not a manager. */
     void post(
             String pattern,
-            BiFunction<Control, DockerRequest, JsonNode> change,
+            Rule rule,
+            BiFunction<Calls, DockerRequest, JsonNode> change,
             Function<DockerRequest, JsonNode> elsewhere) {
         router.add(
                 "POST",
                 pattern,
+                rule,
                 exchange -> respond(
                         exchange,
                         200,
@@ -127,18 +136,19 @@ final class DockerRoutes {
     }
 
     /** Adds a route that makes a change and responds without a body. */
-    void silent(String method, String pattern, int status, BiConsumer<Control, DockerRequest> change) {
-        silent(method, pattern, status, change, _ -> {});
+    void silent(String method, String pattern, Rule rule, int status, BiConsumer<Calls, DockerRequest> change) {
+        silent(method, pattern, rule, status, change, _ -> {});
     }
 
     /** @param elsewhere may throw a better error than that this node is not a manager */
     void silent(
             String method,
             String pattern,
+            Rule rule,
             int status,
-            BiConsumer<Control, DockerRequest> change,
+            BiConsumer<Calls, DockerRequest> change,
             Consumer<DockerRequest> elsewhere) {
-        router.add(method, pattern, exchange -> {
+        router.add(method, pattern, rule, exchange -> {
             if (manager(control).isEmpty()) {
                 elsewhere.accept(new DockerRequest(exchange));
             }
@@ -154,11 +164,11 @@ final class DockerRoutes {
      * Adds a streaming route. Its thread is interrupted when the client disconnects, because there may be nothing to
      * send for a long time.
      */
-    void stream(String pattern, Streaming send) {
-        router.add("GET", pattern, exchange -> {
+    void stream(String pattern, Rule rule, Streaming send) {
+        router.add("GET", pattern, rule, exchange -> {
             exchange.onClientGone(Thread.currentThread()::interrupt);
             try {
-                send.to(control.get(), new DockerRequest(exchange));
+                send.to(calls(exchange), new DockerRequest(exchange));
             } catch (ControlFailure failure) {
                 throw new HttpFailure(failure.code().httpStatus(), failure.text());
             }
@@ -168,12 +178,12 @@ final class DockerRoutes {
     /** Answers a call with a stream of its own. */
     @FunctionalInterface
     interface Streaming {
-        void to(Control control, DockerRequest request) throws IOException;
+        void to(Calls calls, DockerRequest request) throws IOException;
     }
 
-    private <R> R changed(Exchange exchange, BiFunction<Control, DockerRequest, R> change) {
+    private <R> R changed(Exchange exchange, BiFunction<Calls, DockerRequest, R> change) {
         try {
-            return change.apply(control.get(), new DockerRequest(exchange));
+            return change.apply(calls(exchange), new DockerRequest(exchange));
         } catch (ControlFailure failure) {
             throw new HttpFailure(failure.code().httpStatus(), text(failure));
         }

@@ -9,6 +9,8 @@ import dev.muster.docker.request.Pruning;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,7 +46,7 @@ public final class EventRoutes {
     }
 
     public void addTo(Router router) {
-        router.add("GET", "/events", this::send);
+        router.add("GET", "/events", Rule.view(ObjectType.OBJECT), new StreamLimit(this::send));
     }
 
     private void send(Exchange exchange) throws IOException {

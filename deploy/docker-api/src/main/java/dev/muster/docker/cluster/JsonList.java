@@ -2,7 +2,6 @@ package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.http.Exchange;
-import dev.muster.manager.gate.Visible;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +19,7 @@ final class JsonList {
 
     private JsonList() {}
 
-    /** Sends the elements as the caller may see them. If one cannot be made, the response stays incomplete. */
+    /** If an element cannot be made, the response stays incomplete. */
     static void send(Exchange exchange, Stream<Json> elements) throws IOException {
         var part = new ByteArrayOutputStream();
         var provider = JSON.getSerializerProviderInstance();
@@ -28,7 +27,7 @@ final class JsonList {
         try (var json = JSON.createGenerator(part)) {
             json.writeStartArray();
             for (Iterator<Json> each = elements.iterator(); each.hasNext(); ) {
-                Visible.to(exchange.caller(), each.next().node()).serialize(json, provider);
+                each.next().node().serialize(json, provider);
                 if (part.size() >= PART_BYTES) {
                     out = out == null ? exchange.stream(200, TYPE) : out;
                     part.writeTo(out);

@@ -1,5 +1,6 @@
 package dev.muster.docker.cluster;
 
+import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetTaskRequest;
 import dev.muster.api.LogOptions;
@@ -7,7 +8,7 @@ import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
+import dev.muster.manager.gate.Calls;
 import java.io.IOException;
 
 /** The output of services and tasks, from all nodes. */
@@ -15,37 +16,39 @@ final class LogRoutes {
     private LogRoutes() {}
 
     static void add(DockerRoutes routes) {
-        routes.stream("/services/{id}/logs", (control, request) -> {
-            var service = control.services()
-                    .get(GetServiceRequest.newBuilder().setId(request.id()).build())
+        routes.stream("/services/{id}/logs", ControlCalls.serviceLogs().rule(), (calls, request) -> {
+            var service = calls.call(
+                            ControlCalls.getService(),
+                            GetServiceRequest.newBuilder().setId(request.id()).build())
                     .getService();
             var selector = LogSelector.newBuilder().addServiceIds(service.getId());
             send(
-                    control,
+                    calls,
                     request,
                     selector,
                     service.getSpec().getTask().getContainer().getTty());
         });
-        routes.stream("/tasks/{id}/logs", (control, request) -> {
-            var found = control.tasks()
-                    .get(GetTaskRequest.newBuilder().setId(request.id()).build());
+        routes.stream("/tasks/{id}/logs", ControlCalls.serviceLogs().rule(), (calls, request) -> {
+            var found = calls.call(
+                    ControlCalls.getTask(),
+                    GetTaskRequest.newBuilder().setId(request.id()).build());
             var selector = LogSelector.newBuilder().addTaskIds(found.getTask().getId());
             send(
-                    control,
+                    calls,
                     request,
                     selector,
                     found.getRevision().getTask().getContainer().getTty());
         });
     }
 
-    private static void send(Control control, DockerRequest request, LogSelector.Builder selector, boolean tty)
+    private static void send(Calls calls, DockerRequest request, LogSelector.Builder selector, boolean tty)
             throws IOException {
         var asked = ServiceLogsRequest.newBuilder()
                 .setSelector(selector)
                 .setOptions(options(request))
                 .build();
         var out = new LogStreamWriter(request, tty);
-        control.logs().read(asked, out::write);
+        calls.logs(asked, out::write);
         out.end();
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.Filter;
 import dev.muster.api.GetNetworkRequest;
@@ -17,10 +18,11 @@ import dev.muster.docker.form.NetworkForms;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.Rule;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,22 +40,39 @@ final class NetworkRoutes {
     void addTo(DockerRoutes routes) {
         routes.get(
                 "/networks",
-                (control, request) -> Json.array(
-                        control.networks()
-                                .list(ListNetworksRequest.newBuilder()
-                                        .addAllFilters(request.filters())
-                                        .build())
+                ControlCalls.listNetworks().rule(),
+                (calls, request) -> Json.array(
+                        calls.call(
+                                        ControlCalls.listNetworks(),
+                                        ListNetworksRequest.newBuilder()
+                                                .addAllFilters(request.filters())
+                                                .build())
                                 .getNetworksList(),
                         here::json),
                 request -> Json.array(here.list(request.filters()), here::json));
         routes.get(
                 "/networks/{id}",
+                ControlCalls.getNetwork().rule(),
                 this::inspect,
                 request -> inFull(findHere(request), request).node());
-        routes.withoutManager(403).post("/networks/create", 201, NetworkRoutes::create);
+        routes.withoutManager(403)
+                .post(
+                        "/networks/create",
+                        ControlCalls.createNetwork().rule().objectIn(Rule.Place.BODY, "Name"),
+                        201,
+                        NetworkRoutes::create);
         routes.silent(
-                "DELETE", "/networks/{id}", 204, (control, request) -> remove(control, request.id()), this::checkHere);
-        routes.post("/networks/prune", (control, request) -> prune(control, pruning(request)), this::pruneHere);
+                "DELETE",
+                "/networks/{id}",
+                ControlCalls.removeNetwork().rule(),
+                204,
+                (calls, request) -> remove(calls, request.id()),
+                this::checkHere);
+        routes.post(
+                "/networks/prune",
+                ControlCalls.removeNetwork().rule().named("PruneNetwork"),
+                (calls, request) -> prune(calls, pruning(request)),
+                this::pruneHere);
     }
 
     private Network findHere(DockerRequest request) {
@@ -101,13 +120,15 @@ final class NetworkRoutes {
         return Json.object().put("IPAM", Json.object().put("Subnets", json));
     }
 
-    private JsonNode inspect(Control control, DockerRequest request) {
-        var found = control.networks()
-                .get(GetNetworkRequest.newBuilder().setId(request.id()).build());
+    private JsonNode inspect(Calls calls, DockerRequest request) {
+        var found = calls.call(
+                ControlCalls.getNetwork(),
+                GetNetworkRequest.newBuilder().setId(request.id()).build());
         var network = found.getNetwork();
         var use = new NetworkUse(
                 network,
-                control.nodes().list(ListNodesRequest.getDefaultInstance()).getNodesList());
+                calls.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
+                        .getNodesList());
         Json json = use.addPeers(inFull(network, request));
         if (found.getSubnetsCount() > 0) {
             json.put("Status", status(found.getSubnetsList()));
@@ -115,19 +136,20 @@ final class NetworkRoutes {
         if (request.isOn("verbose")) {
             use.addServices(
                     json,
-                    control.services()
-                            .list(ListServicesRequest.getDefaultInstance())
+                    calls.call(ControlCalls.listServices(), ListServicesRequest.getDefaultInstance())
                             .getServicesList(),
-                    control.tasks().list(ListTasksRequest.getDefaultInstance()).getTasksList());
+                    calls.call(ControlCalls.listTasks(), ListTasksRequest.getDefaultInstance())
+                            .getTasksList());
         }
         return json.node();
     }
 
-    private static JsonNode create(Control control, DockerRequest request) {
+    private static JsonNode create(Calls calls, DockerRequest request) {
         var spec = request.body(NetworkForms.CREATED);
         try {
-            var network = control.networks()
-                    .create(CreateNetworkRequest.newBuilder().setSpec(spec).build())
+            var network = calls.call(
+                            ControlCalls.createNetwork(),
+                            CreateNetworkRequest.newBuilder().setSpec(spec).build())
                     .getNetwork();
             return Json.object().put("Id", network.getId()).put("Warning", "").node();
         } catch (ControlFailure failure) {
@@ -137,18 +159,21 @@ final class NetworkRoutes {
         }
     }
 
-    private static void remove(Control control, String id) {
-        control.networks().remove(RemoveNetworkRequest.newBuilder().setId(id).build());
+    private static void remove(Calls calls, String id) {
+        calls.call(
+                ControlCalls.removeNetwork(),
+                RemoveNetworkRequest.newBuilder().setId(id).build());
     }
 
-    private static JsonNode prune(Control control, Pruning pruning) {
-        var unused = control.networks()
-                .list(ListNetworksRequest.newBuilder()
+    private static JsonNode prune(Calls calls, Pruning pruning) {
+        var unused = calls.call(
+                ControlCalls.listNetworks(),
+                ListNetworksRequest.newBuilder()
                         .addFilters(Filter.newBuilder().setKey("dangling").addValues("true"))
                         .build());
         List<String> removed = new ArrayList<>();
         for (var network : unused.getNetworksList()) {
-            if (takes(pruning, network) && removed(control, network)) {
+            if (takes(pruning, network) && removed(calls, network)) {
                 removed.add(network.getSpec().getAnnotations().getName());
             }
         }
@@ -164,9 +189,9 @@ final class NetworkRoutes {
     }
 
     /** False if the network has come into use, or was removed, since it was listed. */
-    private static boolean removed(Control control, Network network) {
+    private static boolean removed(Calls calls, Network network) {
         try {
-            remove(control, network.getId());
+            remove(calls, network.getId());
             return true;
         } catch (ControlFailure failure) {
             if (failure.code() == RpcCode.FAILED_PRECONDITION || failure.code() == RpcCode.NOT_FOUND) {

@@ -6,6 +6,7 @@ import dev.muster.api.Ipam;
 import dev.muster.api.Network;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.manager.control.network.Networks;
+import dev.muster.manager.gate.ControlRoutes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,17 +20,20 @@ import java.util.function.Supplier;
  * @param containers its containers in the network with the given id, in Docker's form
  */
 public record NodeNetworks(
-        Supplier<List<Network>> assigned, Supplier<Ipam> bridge, Function<String, JsonNode> containers) {
+        Supplier<List<Network>> assigned, Supplier<Ipam> bridge, Function<String, JsonNode> containers)
+        implements ControlRoutes.LocalNetworks {
     /** A node without containers. */
     public static final NodeNetworks NONE = new NodeNetworks(
             List::of, Ipam::getDefaultInstance, _ -> Json.object().node());
 
-    List<Network> list(List<Filter> filters) {
+    @Override
+    public List<Network> list(List<Filter> filters) {
         return Networks.select(assigned.get(), filters, _ -> false);
     }
 
     /** Finds a network by its name, its id, or a prefix that only its id has. */
-    Optional<Network> find(String reference) {
+    @Override
+    public Optional<Network> find(String reference) {
         var all = assigned.get();
         var byId = all.stream()
                 .filter(network -> network.getId().startsWith(reference))

@@ -1,5 +1,6 @@
 package dev.muster.docker.cluster;
 
+import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.GetConfigRequest;
@@ -11,6 +12,7 @@ import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.docker.form.ClusterForms;
+import dev.muster.rpc.Rule;
 
 /** Secrets and configs. */
 final class PayloadRoutes {
@@ -22,27 +24,35 @@ final class PayloadRoutes {
     }
 
     private static void secrets(DockerRoutes routes) {
-        routes.list("/secrets", (control, request) -> {
+        routes.list("/secrets", ControlCalls.listSecrets().rule(), (calls, request) -> {
             var asked = ListSecretsRequest.newBuilder().addAllFilters(request.filters());
-            return control.secrets().list(asked.build()).getSecretsList().stream()
+            return calls.call(ControlCalls.listSecrets(), asked.build()).getSecretsList().stream()
                     .map(ObjectJson::secret);
         });
-        routes.get("/secrets/{id}", (control, request) -> {
+        routes.get("/secrets/{id}", ControlCalls.getSecret().rule(), (calls, request) -> {
             var asked = GetSecretRequest.newBuilder().setId(request.id());
-            return ObjectJson.secret(control.secrets().get(asked.build()).getSecret())
+            return ObjectJson.secret(
+                            calls.call(ControlCalls.getSecret(), asked.build()).getSecret())
                     .node();
         });
-        routes.post("/secrets/create", 201, (control, request) -> {
-            var asked = CreateSecretRequest.newBuilder().setSpec(request.body(ClusterForms.SECRET));
-            var secret = control.secrets().create(asked.build()).getSecret();
-            return Json.object().put("ID", secret.getId()).node();
-        });
+        routes.post(
+                "/secrets/create",
+                ControlCalls.createSecret().rule().objectIn(Rule.Place.BODY, "Name"),
+                201,
+                (calls, request) -> {
+                    var asked = CreateSecretRequest.newBuilder().setSpec(request.body(ClusterForms.SECRET));
+                    var secret = calls.call(ControlCalls.createSecret(), asked.build())
+                            .getSecret();
+                    return Json.object().put("ID", secret.getId()).node();
+                });
         routes.silent(
                 "POST",
                 "/secrets/{id}/update",
+                ControlCalls.updateSecret().rule(),
                 200,
-                (control, request) -> control.secrets()
-                        .update(UpdateSecretRequest.newBuilder()
+                (calls, request) -> calls.call(
+                        ControlCalls.updateSecret(),
+                        UpdateSecretRequest.newBuilder()
                                 .setId(request.id())
                                 .setVersion(request.version("secret"))
                                 .setSpec(request.body(ClusterForms.SECRET))
@@ -50,35 +60,43 @@ final class PayloadRoutes {
         routes.silent(
                 "DELETE",
                 "/secrets/{id}",
+                ControlCalls.removeSecret().rule(),
                 204,
-                (control, request) -> control.secrets()
-                        .remove(RemoveSecretRequest.newBuilder()
-                                .setId(request.id())
-                                .build()));
+                (calls, request) -> calls.call(
+                        ControlCalls.removeSecret(),
+                        RemoveSecretRequest.newBuilder().setId(request.id()).build()));
     }
 
     private static void configs(DockerRoutes routes) {
-        routes.list("/configs", (control, request) -> {
+        routes.list("/configs", ControlCalls.listConfigs().rule(), (calls, request) -> {
             var asked = ListConfigsRequest.newBuilder().addAllFilters(request.filters());
-            return control.configs().list(asked.build()).getConfigsList().stream()
+            return calls.call(ControlCalls.listConfigs(), asked.build()).getConfigsList().stream()
                     .map(ObjectJson::config);
         });
-        routes.get("/configs/{id}", (control, request) -> {
+        routes.get("/configs/{id}", ControlCalls.getConfig().rule(), (calls, request) -> {
             var asked = GetConfigRequest.newBuilder().setId(request.id());
-            return ObjectJson.config(control.configs().get(asked.build()).getConfig())
+            return ObjectJson.config(
+                            calls.call(ControlCalls.getConfig(), asked.build()).getConfig())
                     .node();
         });
-        routes.post("/configs/create", 201, (control, request) -> {
-            var asked = CreateConfigRequest.newBuilder().setSpec(request.body(ClusterForms.CONFIG));
-            var config = control.configs().create(asked.build()).getConfig();
-            return Json.object().put("ID", config.getId()).node();
-        });
+        routes.post(
+                "/configs/create",
+                ControlCalls.createConfig().rule().objectIn(Rule.Place.BODY, "Name"),
+                201,
+                (calls, request) -> {
+                    var asked = CreateConfigRequest.newBuilder().setSpec(request.body(ClusterForms.CONFIG));
+                    var config = calls.call(ControlCalls.createConfig(), asked.build())
+                            .getConfig();
+                    return Json.object().put("ID", config.getId()).node();
+                });
         routes.silent(
                 "POST",
                 "/configs/{id}/update",
+                ControlCalls.updateConfig().rule(),
                 200,
-                (control, request) -> control.configs()
-                        .update(UpdateConfigRequest.newBuilder()
+                (calls, request) -> calls.call(
+                        ControlCalls.updateConfig(),
+                        UpdateConfigRequest.newBuilder()
                                 .setId(request.id())
                                 .setVersion(request.version("config"))
                                 .setSpec(request.body(ClusterForms.CONFIG))
@@ -86,10 +104,10 @@ final class PayloadRoutes {
         routes.silent(
                 "DELETE",
                 "/configs/{id}",
+                ControlCalls.removeConfig().rule(),
                 204,
-                (control, request) -> control.configs()
-                        .remove(RemoveConfigRequest.newBuilder()
-                                .setId(request.id())
-                                .build()));
+                (calls, request) -> calls.call(
+                        ControlCalls.removeConfig(),
+                        RemoveConfigRequest.newBuilder().setId(request.id()).build()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Filter;
 import dev.muster.api.GetServiceRequest;
@@ -17,8 +18,8 @@ import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.docker.form.ServiceForms;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
-import dev.muster.manager.gate.ResponderUpdate;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,38 +34,45 @@ final class ServiceRoutes {
     private ServiceRoutes() {}
 
     static void add(DockerRoutes routes) {
-        routes.list("/services", ServiceRoutes::list);
-        routes.get("/services/{id}", (control, request) -> {
-            var service = control.services()
-                    .get(GetServiceRequest.newBuilder().setId(request.id()).build())
+        routes.list("/services", ControlCalls.listServices().rule(), ServiceRoutes::list);
+        routes.get("/services/{id}", ControlCalls.getService().rule(), (calls, request) -> {
+            var service = calls.call(
+                            ControlCalls.getService(),
+                            GetServiceRequest.newBuilder().setId(request.id()).build())
                     .getService();
             return ObjectJson.service(
                             request.isOn("insertDefaults") ? SpecDefaults.fill(service) : service, Optional.empty())
                     .node();
         });
-        routes.post("/services/create", 201, ServiceRoutes::create);
-        routes.post("/services/{id}/update", 200, ServiceRoutes::update);
+        routes.post(
+                "/services/create",
+                ControlCalls.createService().rule().objectIn(Rule.Place.BODY, "Name"),
+                201,
+                ServiceRoutes::create);
+        routes.post("/services/{id}/update", ControlCalls.updateService().rule(), 200, ServiceRoutes::update);
         routes.silent(
                 "DELETE",
                 "/services/{id}",
+                ControlCalls.removeService().rule(),
                 200,
-                (control, request) -> control.services()
-                        .remove(RemoveServiceRequest.newBuilder()
-                                .setId(request.id())
-                                .build()));
-        routes.list("/tasks", ServiceRoutes::tasks);
-        routes.get("/tasks/{id}", (control, request) -> {
-            var response = control.tasks()
-                    .get(GetTaskRequest.newBuilder().setId(request.id()).build());
-            return taskForms(control)
+                (calls, request) -> calls.call(
+                        ControlCalls.removeService(),
+                        RemoveServiceRequest.newBuilder().setId(request.id()).build()));
+        routes.list("/tasks", ControlCalls.listTasks().rule(), ServiceRoutes::tasks);
+        routes.get("/tasks/{id}", ControlCalls.getTask().rule(), (calls, request) -> {
+            var response = calls.call(
+                    ControlCalls.getTask(),
+                    GetTaskRequest.newBuilder().setId(request.id()).build());
+            return taskForms(calls)
                     .of(response.getTask(), _ -> response.getRevision())
                     .node();
         });
     }
 
-    private static Stream<Json> list(Control control, DockerRequest request) {
-        var response = control.services()
-                .list(ListServicesRequest.newBuilder()
+    private static Stream<Json> list(Calls calls, DockerRequest request) {
+        var response = calls.call(
+                ControlCalls.listServices(),
+                ListServicesRequest.newBuilder()
                         .addAllFilters(request.filters())
                         .build());
         boolean counts = request.isTrue("status");
@@ -74,9 +82,10 @@ final class ServiceRoutes {
                         counts ? Optional.ofNullable(response.getCountsMap().get(service.getId())) : Optional.empty()));
     }
 
-    private static JsonNode create(Control control, DockerRequest request) {
-        var response = control.services()
-                .create(CreateServiceRequest.newBuilder()
+    private static JsonNode create(Calls calls, DockerRequest request) {
+        var response = calls.call(
+                ControlCalls.createService(),
+                CreateServiceRequest.newBuilder()
                         .setSpec(PortAddresses.keeping(ServiceSpec.getDefaultInstance(), spec(request)))
                         .setRegistryAuth(request.registryAuth())
                         .setResolveImage(request.isOlderThan(CLIENTS_RESOLVE))
@@ -84,7 +93,7 @@ final class ServiceRoutes {
         return warnings(Json.object().put("ID", response.getService().getId()), response.getWarningsList());
     }
 
-    private static JsonNode update(Control control, DockerRequest request) {
+    private static JsonNode update(Calls calls, DockerRequest request) {
         var asked = UpdateServiceRequest.newBuilder()
                 .setId(request.id())
                 .setVersion(request.version("service"))
@@ -92,21 +101,20 @@ final class ServiceRoutes {
                 .setRegistryAuthFrom(authFrom(request.query("registryAuthFrom")));
         switch (request.query("rollback")) {
             case "", "none" ->
-                asked.setSpec(withAddresses(control, request.id(), spec(request)))
+                asked.setSpec(withAddresses(calls, request.id(), spec(request)))
                         .setResolveImage(request.isOlderThan(CLIENTS_RESOLVE));
             case "previous" -> asked.setRollback(true);
             case String unknown -> throw new HttpFailure(500, "unrecognized rollback option " + unknown);
         }
         return warnings(
                 Json.object(),
-                control.services()
-                        .update(ResponderUpdate.allowed(request.exchange().caller(), control, asked.build()))
-                        .getWarningsList());
+                calls.call(ControlCalls.updateService(), asked.build()).getWarningsList());
     }
 
-    private static ServiceSpec withAddresses(Control control, String service, ServiceSpec sent) {
-        var stored = control.services()
-                .get(GetServiceRequest.newBuilder().setId(service).build());
+    private static ServiceSpec withAddresses(Calls calls, String service, ServiceSpec sent) {
+        var stored = calls.call(
+                ControlCalls.getService(),
+                GetServiceRequest.newBuilder().setId(service).build());
         return PortAddresses.keeping(stored.getService().getSpec(), sent);
     }
 
@@ -141,30 +149,27 @@ final class ServiceRoutes {
         return json.orNull("Warnings", warnings).node();
     }
 
-    private static Stream<Json> tasks(Control control, DockerRequest request) {
+    private static Stream<Json> tasks(Calls calls, DockerRequest request) {
         for (Filter filter : request.filters()) {
             if (filter.getKey().equals("service")) {
                 // An unknown service gives an error, not an empty list.
                 filter.getValuesList()
-                        .forEach(service -> control.services()
-                                .get(GetServiceRequest.newBuilder()
-                                        .setId(service)
-                                        .build()));
+                        .forEach(service -> calls.call(
+                                ControlCalls.getService(),
+                                GetServiceRequest.newBuilder().setId(service).build()));
             }
         }
-        var response = control.tasks()
-                .list(ListTasksRequest.newBuilder()
-                        .addAllFilters(request.filters())
-                        .build());
-        var forms = taskForms(control);
+        var response = calls.call(
+                ControlCalls.listTasks(),
+                ListTasksRequest.newBuilder().addAllFilters(request.filters()).build());
+        var forms = taskForms(calls);
         return response.getTasksList().stream()
                 .map(task ->
                         forms.of(task, id -> response.getRevisionsOrDefault(id, ServiceRevision.getDefaultInstance())));
     }
 
-    private static TaskJson taskForms(Control control) {
-        return new TaskJson(control.networks()
-                .list(ListNetworksRequest.getDefaultInstance())
+    private static TaskJson taskForms(Calls calls) {
+        return new TaskJson(calls.call(ControlCalls.listNetworks(), ListNetworksRequest.getDefaultInstance())
                 .getNetworksList());
     }
 }

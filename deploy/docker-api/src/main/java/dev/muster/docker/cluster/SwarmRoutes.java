@@ -1,5 +1,6 @@
 package dev.muster.docker.cluster;
 
+import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.GetUnlockKeyRequest;
@@ -8,50 +9,61 @@ import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.docker.form.ClusterForms;
+import dev.muster.rpc.UserRole;
 
 /** The routes that managers serve for the cluster itself and for its nodes. */
 final class SwarmRoutes {
     private SwarmRoutes() {}
 
     static void add(DockerRoutes routes) {
+        // It has the join tokens.
         routes.get(
                 "/swarm",
-                (control, request) -> ObjectJson.swarm(control.clusters().get(GetClusterRequest.getDefaultInstance()))
+                ControlCalls.getCluster().rule().needing(UserRole.ADMIN),
+                (calls, request) -> ObjectJson.swarm(
+                                calls.call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance()))
                         .node());
         routes.silent(
                 "POST",
                 "/swarm/update",
+                ControlCalls.updateCluster().rule().named("UpdateSwarm"),
                 200,
-                (control, request) -> control.clusters()
-                        .update(UpdateClusterRequest.newBuilder()
+                (calls, request) -> calls.call(
+                        ControlCalls.updateCluster(),
+                        UpdateClusterRequest.newBuilder()
                                 .setVersion(request.version("swarm"))
                                 .setSpec(request.body(ClusterForms.CLUSTER))
                                 .setRotateWorkerToken(request.isTrue("rotateWorkerToken"))
                                 .setRotateManagerToken(request.isTrue("rotateManagerToken"))
                                 .setRotateUnlockKey(request.isTrue("rotateManagerUnlockKey"))
                                 .build()));
-        routes.get("/swarm/unlockkey", (control, request) -> {
-            var key = control.clusters().unlockKey(GetUnlockKeyRequest.getDefaultInstance());
+        routes.get("/swarm/unlockkey", ControlCalls.getUnlockKey().rule(), (calls, request) -> {
+            var key = calls.call(ControlCalls.getUnlockKey(), GetUnlockKeyRequest.getDefaultInstance());
             return Json.object().put("UnlockKey", key.getUnlockKey()).node();
         });
         nodes(routes);
     }
 
     private static void nodes(DockerRoutes routes) {
-        routes.list("/nodes", (control, request) -> {
+        routes.list("/nodes", ControlCalls.listNodes().rule(), (calls, request) -> {
             var asked = ListNodesRequest.newBuilder().addAllFilters(request.filters());
-            return control.nodes().list(asked.build()).getNodesList().stream().map(ObjectJson::node);
+            return calls.call(ControlCalls.listNodes(), asked.build()).getNodesList().stream()
+                    .map(ObjectJson::node);
         });
-        routes.get("/nodes/{id}", (control, request) -> {
+        routes.get("/nodes/{id}", ControlCalls.getNode().rule(), (calls, request) -> {
             var asked = GetNodeRequest.newBuilder().setId(request.id());
-            return ObjectJson.node(control.nodes().get(asked.build()).getNode()).node();
+            return ObjectJson.node(
+                            calls.call(ControlCalls.getNode(), asked.build()).getNode())
+                    .node();
         });
         routes.silent(
                 "POST",
                 "/nodes/{id}/update",
+                ControlCalls.updateNode().rule(),
                 200,
-                (control, request) -> control.nodes()
-                        .update(UpdateNodeRequest.newBuilder()
+                (calls, request) -> calls.call(
+                        ControlCalls.updateNode(),
+                        UpdateNodeRequest.newBuilder()
                                 .setId(request.id())
                                 .setVersion(request.version("node"))
                                 .setSpec(request.body(ClusterForms.NODE))
@@ -59,9 +71,11 @@ final class SwarmRoutes {
         routes.silent(
                 "DELETE",
                 "/nodes/{id}",
+                ControlCalls.removeNode().rule(),
                 200,
-                (control, request) -> control.nodes()
-                        .remove(RemoveNodeRequest.newBuilder()
+                (calls, request) -> calls.call(
+                        ControlCalls.removeNode(),
+                        RemoveNodeRequest.newBuilder()
                                 .setId(request.id())
                                 .setForce(request.isOn("force"))
                                 .build()));

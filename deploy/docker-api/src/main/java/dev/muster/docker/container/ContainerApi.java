@@ -1,11 +1,16 @@
 package dev.muster.docker.container;
 
-import dev.muster.http.Access;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Route;
 import dev.muster.http.Router;
+import dev.muster.manager.gate.Gate;
 import dev.muster.net.OverlayException;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.ProcessTable;
@@ -19,29 +24,17 @@ import dev.muster.worker.usage.HostUsage;
 import dev.muster.worker.volume.VolumeFailure;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles the requests of Docker clients for the containers of this node. The code that passes a request in must have
- * authorized it. Any thread.
+ * Handles the requests of Docker clients for the containers of this node. A request must have its caller. It
+ * passes a gate here too, because it may be relayed by a manager. Any thread.
  */
 public final class ContainerApi implements Handler {
     /** The path prefix with {id}, which every route except the list has. */
     public static final String CONTAINER = "/containers/{id}";
 
-    private static final Access CHECKED = new Access() {
-        @Override
-        public void expect(String route) {}
-
-        @Override
-        public void let(String route, Exchange exchange, Handler handler) throws IOException {
-            handler.handle(exchange);
-        }
-    };
-
-    private final Router router = new Router(CHECKED);
-    private final List<String> routes = new ArrayList<>();
+    private final Router router = new Router(new Gate(Exchange::caller));
 
     public ContainerApi(Containers containers, Path dataDir) {
         this(containers, new HostUsage(Path.of("/proc"), dataDir));
@@ -52,27 +45,39 @@ public final class ContainerApi implements Handler {
         var life = new LifeRoutes(containers);
         var logs = new LogRoute(containers);
         var stats = new StatsRoute(containers, host);
-        add("GET", "/containers/json", new ListRoute(containers)::list);
-        add("GET", CONTAINER + "/json", asked -> inspect(containers, asked));
-        add("GET", CONTAINER + "/logs", logs::logs);
-        add("POST", CONTAINER + "/attach", new AttachRoute(containers)::attach);
-        add("GET", CONTAINER + "/top", asked -> top(containers, asked));
-        add("GET", CONTAINER + "/stats", stats::stats);
-        add("POST", CONTAINER + "/wait", life::await);
-        add("POST", CONTAINER + "/kill", life::kill);
-        add("POST", CONTAINER + "/stop", life::stop);
-        add("POST", CONTAINER + "/restart", life::restart);
-        add("POST", CONTAINER + "/pause", life::pause);
-        add("POST", CONTAINER + "/unpause", life::unpause);
-        add("POST", CONTAINER + "/resize", life::resize);
-        add("POST", CONTAINER + "/start", life::start);
-        add("POST", CONTAINER + "/rename", life::rename);
-        add("DELETE", CONTAINER, life::remove);
-        add("HEAD", CONTAINER + "/archive", FileRoutes.of(containers, FileRoutes::status));
-        add("GET", CONTAINER + "/archive", FileRoutes.of(containers, FileRoutes::read));
-        add("PUT", CONTAINER + "/archive", FileRoutes.of(containers, FileRoutes::write));
-        add("GET", CONTAINER + "/export", FileRoutes.of(containers, FileRoutes::export));
-        add("GET", CONTAINER + "/changes", FileRoutes.of(containers, FileRoutes::changes));
+        add("GET", "/containers/json", Rule.view(ObjectType.CONTAINER), new ListRoute(containers)::list);
+        add(
+                "GET",
+                CONTAINER + "/json",
+                Rule.of(UserRole.VIEWER, "ShowValues", ObjectType.CONTAINER).recording(Recorded.CONTAINER_VALUES),
+                asked -> inspect(containers, asked));
+        add("GET", CONTAINER + "/logs", Rule.view(ObjectType.CONTAINER), logs::logs);
+        add("POST", CONTAINER + "/attach", action("AttachContainer"), new AttachRoute(containers)::attach);
+        add("GET", CONTAINER + "/top", operating("TopContainer"), asked -> top(containers, asked));
+        add("GET", CONTAINER + "/stats", Rule.view(ObjectType.CONTAINER), stats::stats);
+        add("POST", CONTAINER + "/wait", operating("WaitContainer").recording(Recorded.NOTHING), life::await);
+        add("POST", CONTAINER + "/kill", action("KillContainer"), life::kill);
+        add("POST", CONTAINER + "/stop", action("StopContainer"), life::stop);
+        add("POST", CONTAINER + "/restart", action("RestartContainer"), life::restart);
+        add("POST", CONTAINER + "/pause", action("PauseContainer"), life::pause);
+        add("POST", CONTAINER + "/unpause", action("UnpauseContainer"), life::unpause);
+        add("POST", CONTAINER + "/resize", operating("ResizeContainer").recording(Recorded.NOTHING), life::resize);
+        add("POST", CONTAINER + "/start", action("StartContainer"), life::start);
+        add("POST", CONTAINER + "/rename", action("RenameContainer"), life::rename);
+        add("DELETE", CONTAINER, action("RemoveContainer"), life::remove);
+        add(
+                "HEAD",
+                CONTAINER + "/archive",
+                operating("ArchiveContainer"),
+                FileRoutes.of(containers, FileRoutes::status));
+        add("GET", CONTAINER + "/archive", action("CopyFromContainer"), FileRoutes.of(containers, FileRoutes::read));
+        add("PUT", CONTAINER + "/archive", action("CopyToContainer"), FileRoutes.of(containers, FileRoutes::write));
+        add("GET", CONTAINER + "/export", action("ExportContainer"), FileRoutes.of(containers, FileRoutes::export));
+        add(
+                "GET",
+                CONTAINER + "/changes",
+                Rule.view(ObjectType.CONTAINER),
+                FileRoutes.of(containers, FileRoutes::changes));
     }
 
     /** Answers one kind of request. */
@@ -81,14 +86,21 @@ public final class ContainerApi implements Handler {
         void to(ContainerHttpRequest asked) throws IOException, InterruptedException;
     }
 
-    private void add(String method, String pattern, Answer answer) {
-        routes.add(method + " " + pattern);
-        router.add(method, pattern, exchange -> failing(() -> answer.to(new ContainerHttpRequest(exchange))));
+    private void add(String method, String pattern, Rule rule, Answer answer) {
+        router.add(method, pattern, rule, exchange -> failing(() -> answer.to(new ContainerHttpRequest(exchange))));
     }
 
-    /** The method and path pattern of every route. */
-    public List<String> routes() {
-        return List.copyOf(routes);
+    /** Only operators look into containers: processes reveal their environment, and files may be secret. */
+    static Rule operating(String action) {
+        return Rule.of(UserRole.OPERATOR, action, ObjectType.CONTAINER);
+    }
+
+    private static Rule action(String action) {
+        return operating(action).recording(Recorded.CONTAINER_ACTION);
+    }
+
+    List<Route> routes() {
+        return router.routes();
     }
 
     @Override
@@ -138,7 +150,7 @@ public final class ContainerApi implements Handler {
 
     private static void inspect(Containers containers, ContainerHttpRequest asked) throws IOException {
         var container = containers.get(asked.id());
-        var json = new InspectionJson(containers.node(), container, asked.mayReadValues(), !asked.speaks(45)).json();
+        var json = new InspectionJson(containers.node(), container, !asked.speaks(45)).json();
         if (asked.is("size")) {
             SummaryJson.addSize(json, containers, container);
         }

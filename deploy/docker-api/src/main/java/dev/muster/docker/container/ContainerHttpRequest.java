@@ -130,11 +130,6 @@ record ContainerHttpRequest(Exchange exchange) {
         return Integer.parseInt(version.substring(version.indexOf('.') + 1)) >= minor;
     }
 
-    /** Viewers may not read the values of environment variables, which often hold passwords. */
-    boolean mayReadValues() {
-        return exchange.caller().role().seesValues();
-    }
-
     /** Interrupts any wait of this thread when the client disconnects. */
     void endWithClient() {
         exchange.onClientGone(Thread.currentThread()::interrupt);

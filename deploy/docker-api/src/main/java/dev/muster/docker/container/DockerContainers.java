@@ -6,6 +6,7 @@ import dev.muster.api.ExecOutput;
 import dev.muster.docker.container.ContainerPlaces.Place;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Route;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.container.ContainerCalls;
@@ -13,14 +14,16 @@ import dev.muster.manager.control.container.Execs;
 import dev.muster.manager.write.AuditLog;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.Conversation;
+import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
-import dev.muster.worker.WorkerNode;
+import dev.muster.rpc.Rule;
 import dev.muster.worker.container.ContainerFailure;
+import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -32,22 +35,8 @@ public final class DockerContainers {
     private static final System.Logger LOG = System.getLogger(DockerContainers.class.getName());
     private static final int ID_SEGMENT = 2;
 
-    /** The container routes that are audited, with their action names in the audit log. */
-    private static final Map<String, String> DEEDS = Map.ofEntries(
-            Map.entry("POST /start", "StartContainer"),
-            Map.entry("POST /rename", "RenameContainer"),
-            Map.entry("DELETE ", "RemoveContainer"),
-            Map.entry("POST /attach", "AttachContainer"),
-            Map.entry("POST /kill", "KillContainer"),
-            Map.entry("POST /stop", "StopContainer"),
-            Map.entry("POST /restart", "RestartContainer"),
-            Map.entry("POST /pause", "PauseContainer"),
-            Map.entry("POST /unpause", "UnpauseContainer"),
-            Map.entry("PUT /archive", "CopyToContainer"),
-            Map.entry("GET /archive", "CopyFromContainer"),
-            Map.entry("GET /export", "ExportContainer"));
-
-    private final WorkerNode worker;
+    private final Containers containers;
+    private final Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec;
     private final ContainerApi api;
     private final Supplier<Optional<Control>> manager;
     private final ContainerPlaces places;
@@ -56,39 +45,37 @@ public final class DockerContainers {
     /**
      * The suppliers are called for each request.
      *
+     * @param exec runs a command in a container of this node
      * @param manager this node's manager; empty while the node is not a manager
      * @param ownId this node's id in its cluster
      * @param random unguessable, and safe for any thread
      */
     public DockerContainers(
-            WorkerNode worker,
+            Containers containers,
+            Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec,
             ContainerApi api,
             Supplier<Optional<Control>> manager,
             Supplier<String> ownId,
             RandomGenerator random) {
-        this.worker = worker;
+        this.containers = containers;
+        this.exec = exec;
         this.api = api;
         this.manager = manager;
-        this.places = new ContainerPlaces(worker.containers(), manager, ownId);
+        this.places = new ContainerPlaces(containers, manager, ownId);
         this.random = random;
     }
 
     public void addTo(Router router) {
-        for (String route : api.routes()) {
-            var words = route.split(" ", 2);
-            if (words[1].startsWith(ContainerApi.CONTAINER)) {
-                var rest = words[1].substring(ContainerApi.CONTAINER.length());
-                var deed = Optional.ofNullable(DEEDS.get(words[0] + " " + rest));
-                router.add(words[0], words[1], exchange -> answer(exchange, deed));
-            } else {
-                router.add(words[0], words[1], api);
-            }
+        for (Route route : api.routes()) {
+            router.add(
+                    route,
+                    route.pattern().startsWith(ContainerApi.CONTAINER)
+                            ? exchange -> answer(exchange, route.rule())
+                            : api);
         }
         new ExecRoutes(new Way(), random).addTo(router);
         new DockerStandalones(
-                        worker.containers(),
-                        manager,
-                        (container, deed) -> note(here(worker.containers().get(container)), deed, ""))
+                        containers, manager, (container, action) -> note(here(containers.get(container)), action, ""))
                 .addTo(router);
         Unsupported.addTo(router);
     }
@@ -103,7 +90,6 @@ public final class DockerContainers {
      */
     public Optional<Conversation<ExecInput, ExecOutput>> execHere(ExecOrder order) {
         try {
-            var containers = worker.containers();
             var found = manager.get().isPresent()
                     ? containers
                             .exact(order.getTask())
@@ -113,7 +99,7 @@ public final class DockerContainers {
                 Execs.check(order);
                 var place = here(containers.running(one.id()));
                 note(place, "Exec", Execs.describe(order));
-                return worker.exec(order.toBuilder()
+                return exec.apply(order.toBuilder()
                         .setTask(place.task().getId())
                         .clearRequest()
                         .build());
@@ -123,21 +109,22 @@ public final class DockerContainers {
         }
     }
 
-    private void answer(Exchange exchange, Optional<String> deed) throws IOException {
+    private void answer(Exchange exchange, Rule rule) throws IOException {
+        var action = Optional.of(rule.action()).filter(_ -> rule.recorded() == Recorded.CONTAINER_ACTION);
         var place = find(exchange.pathParameter("id"));
         var segments = exchange.path().split("/", -1);
         segments[ID_SEGMENT] = place.containerId();
         var path = String.join("/", segments);
         if (place.elsewhere().isEmpty()) {
-            deed.ifPresent(done -> note(place, done, ""));
+            action.ifPresent(done -> note(place, done, ""));
             api.handle(exchange.at(path));
             return;
         }
         Conversation<ExecInput, ExecOutput> node;
         try {
-            var containers = place.elsewhere().get().containers();
-            deed.ifPresent(done -> containers.record(place.task(), done, ""));
-            node = containers.ask(place.task(), ContainerRelay.request(exchange, path));
+            var remote = place.elsewhere().get().containers();
+            action.ifPresent(done -> remote.record(place.task(), done, ""));
+            node = remote.ask(place.task(), ContainerRelay.request(exchange, path));
         } catch (RpcFailure e) {
             throw new HttpFailure(e.code().httpStatus(), e.text());
         }
@@ -159,7 +146,7 @@ public final class DockerContainers {
      * Writes the audit entry without waiting for it. The caller is root on this host, and needs local actions most when
      * no other node answers.
      */
-    private void note(Place place, String deed, String detail) {
+    private void note(Place place, String action, String detail) {
         var control = manager.get();
         var actor = CurrentActor.current();
         if (control.isPresent() && actor.isPresent()) {
@@ -167,14 +154,14 @@ public final class DockerContainers {
                     .name("container-record")
                     .start(() -> CurrentActor.as(actor.get(), () -> {
                         try {
-                            control.get().containers().record(place.task(), deed, detail);
+                            control.get().containers().record(place.task(), action, detail);
                         } catch (RpcFailure e) {
-                            LOG.log(System.Logger.Level.WARNING, "{0} is not recorded: {1}", deed, e.text());
+                            LOG.log(System.Logger.Level.WARNING, "{0} is not recorded: {1}", action, e.text());
                         }
-                        return deed;
+                        return action;
                     }));
         } else {
-            actor.ifPresent(who -> AuditLog.write(ContainerCalls.entry(place.task(), deed, detail).toBuilder()
+            actor.ifPresent(who -> AuditLog.write(ContainerCalls.entry(place.task(), action, detail).toBuilder()
                     .setActor(who)
                     .build()));
         }
@@ -186,7 +173,7 @@ public final class DockerContainers {
         public ExecRoutes.Place find(String reference) {
             var place = DockerContainers.this.find(reference);
             if (place.elsewhere().isEmpty()
-                    && worker.containers()
+                    && containers
                             .exact(place.containerId())
                             .filter(TaskContainer::runs)
                             .isEmpty()) {
@@ -202,7 +189,7 @@ public final class DockerContainers {
                 return place.elsewhere().get().execs().open(order);
             }
             note(place, "Exec", Execs.describe(order));
-            return worker.exec(order);
+            return exec.apply(order);
         }
     }
 }

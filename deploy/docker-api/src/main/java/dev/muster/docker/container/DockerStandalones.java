@@ -2,6 +2,7 @@ package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.Network;
@@ -16,14 +17,17 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.http.RpcRoutes;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.StandaloneChanges;
 import dev.muster.worker.container.TaskContainer;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -46,15 +50,25 @@ record DockerStandalones(
     }
 
     void addTo(Router router) {
-        Map.<String, Answer>of(
-                        "/containers/create", this::create,
-                        "/containers/prune", this::prune,
-                        "/containers/{id}/update", this::update,
-                        "/networks/{id}/connect", this::connect,
-                        "/networks/{id}/disconnect", this::disconnect)
-                .forEach((path, answer) -> router.add(
-                        "POST", path, exchange -> ContainerApi.failing(() -> answer.to(new DockerRequest(exchange)))));
+        add(router, "/containers/create", NodeCalls.createContainer().rule(), this::create);
+        add(router, "/containers/prune", ContainerApi.operating("PruneContainer"), this::prune);
+        add(router, "/containers/{id}/update", ContainerApi.operating("UpdateContainer"), this::update);
+        add(
+                router,
+                "/networks/{id}/connect",
+                Rule.of(UserRole.OPERATOR, "ConnectNetwork", ObjectType.NETWORK),
+                this::connect);
+        add(
+                router,
+                "/networks/{id}/disconnect",
+                Rule.of(UserRole.OPERATOR, "DisconnectNetwork", ObjectType.NETWORK),
+                this::disconnect);
         new RpcRoutes(router).unary(NodeCalls.createContainer(), this::createByCall);
+    }
+
+    private static void add(Router router, String pattern, Rule rule, Answer answer) {
+        router.add(
+                "POST", pattern, rule, exchange -> ContainerApi.failing(() -> answer.to(new DockerRequest(exchange))));
     }
 
     private String make(StandaloneSpec spec) throws InterruptedException {
@@ -91,15 +105,15 @@ record DockerStandalones(
         respond(request, 200, JSON.createObjectNode().putNull("Warnings"));
     }
 
-    private StandaloneChanges changes(String container, String instead, String deed) {
+    private StandaloneChanges changes(String container, String instead, String action) {
         var own = containers.own(container, instead);
-        record.accept(container, deed);
+        record.accept(container, action);
         return new StandaloneChanges(own);
     }
 
     private void connect(DockerRequest request) throws IOException, InterruptedException {
         var body = request.body();
-        var overlay = overlay(request.id());
+        var overlay = overlay(request);
         if (overlay.filter(network -> !network.getSpec().getAttachable()).isPresent()) {
             throw new HttpFailure(
                     403,
@@ -116,12 +130,17 @@ record DockerStandalones(
      * The overlay network. Empty for a predefined network, and on a worker, which learns of a network only when
      * a container needs it.
      */
-    private Optional<Network> overlay(String reference) {
+    private Optional<Network> overlay(DockerRequest request) {
+        String reference = request.id();
         try {
             return manager.get()
                     .filter(_ -> PredefinedNetwork.of(reference).isEmpty())
-                    .map(control -> control.networks()
-                            .get(GetNetworkRequest.newBuilder().setId(reference).build())
+                    .map(control -> new Calls(control, request.exchange().caller())
+                            .call(
+                                    ControlCalls.getNetwork(),
+                                    GetNetworkRequest.newBuilder()
+                                            .setId(reference)
+                                            .build())
                             .getNetwork());
         } catch (RpcFailure e) {
             throw new HttpFailure(e.code().httpStatus(), e.text());
@@ -138,7 +157,7 @@ record DockerStandalones(
     private void disconnect(DockerRequest request) throws IOException, InterruptedException {
         Optional<Network> overlay;
         try {
-            overlay = overlay(request.id());
+            overlay = overlay(request);
         } catch (HttpFailure _) {
             // A container can also leave a network that has been removed.
             overlay = Optional.empty();

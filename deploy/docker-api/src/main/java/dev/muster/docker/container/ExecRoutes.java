@@ -9,7 +9,11 @@ import dev.muster.api.TerminalSize;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.Conversation;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -58,11 +62,24 @@ public final class ExecRoutes {
         this.random = random;
     }
 
-    public void addTo(Router router) {
-        router.add("POST", "/containers/{id}/exec", exchange -> create(new ContainerHttpRequest(exchange)))
-                .add("POST", "/exec/{id}/start", exchange -> start(new ContainerHttpRequest(exchange)))
-                .add("POST", "/exec/{id}/resize", exchange -> resize(new ContainerHttpRequest(exchange)))
-                .add("GET", "/exec/{id}/json", exchange -> {
+    void addTo(Router router) {
+        router.add(
+                        "POST",
+                        "/containers/{id}/exec",
+                        Rule.of(UserRole.OPERATOR, "ExecContainer", ObjectType.CONTAINER),
+                        exchange -> create(new ContainerHttpRequest(exchange)))
+                .add(
+                        "POST",
+                        "/exec/{id}/start",
+                        Rule.of(UserRole.OPERATOR, "StartExec", ObjectType.OBJECT),
+                        exchange -> start(new ContainerHttpRequest(exchange)))
+                .add(
+                        "POST",
+                        "/exec/{id}/resize",
+                        Rule.of(UserRole.OPERATOR, "ResizeExec", ObjectType.OBJECT)
+                                .recording(Recorded.NOTHING),
+                        exchange -> resize(new ContainerHttpRequest(exchange)))
+                .add("GET", "/exec/{id}/json", Rule.view(ObjectType.OBJECT), exchange -> {
                     var asked = new ContainerHttpRequest(exchange);
                     asked.answer(session(asked).json());
                 });

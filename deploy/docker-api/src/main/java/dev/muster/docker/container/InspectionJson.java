@@ -18,9 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** All details of a container, as {@code docker inspect} shows them. */
-record InspectionJson(NodeServices node, TaskContainer container, boolean withValues, boolean idsAsAliases) {
+record InspectionJson(NodeServices node, TaskContainer container, boolean idsAsAliases) {
     private static final String NEVER = "0001-01-01T00:00:00Z";
-    private static final String HIDDEN = "(hidden)";
 
     ObjectNode json() {
         var command = SummaryJson.command(container);
@@ -179,11 +178,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean withVa
         image.map(ImageConfig::env).orElse(List.of()).stream()
                 .filter(variable -> !own.contains(variable.split("=", 2)[0]))
                 .forEach(all::add);
-        return withValues
-                ? all
-                : all.stream()
-                        .map(variable -> variable.replaceFirst("(?s)=.*", "=" + HIDDEN))
-                        .toList();
+        return all;
     }
 
     private static ObjectNode health(HealthConfig health) {

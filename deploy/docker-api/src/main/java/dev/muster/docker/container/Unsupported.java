@@ -1,28 +1,15 @@
 package dev.muster.docker.container;
 
+import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
 
 /** Docker features that Muster does not have: each route answers with status 501 and an explanation. */
 final class Unsupported {
-    private static final Map<String, List<String>> ROUTES = Map.of(
-            "images are not built here: build and push them elsewhere",
-            List.of("POST /build", "POST /session", "POST /grpc"),
-            "images are not made from containers: use export and import",
-            List.of("POST /commit"),
-            "there are no plugins",
-            List.of("GET /plugins/{rest...}", "POST /plugins/{rest...}", "DELETE /plugins/{rest...}"),
-            "there are no checkpoints of containers",
-            List.of(
-                    "GET /containers/{id}/checkpoints",
-                    "POST /containers/{id}/checkpoints",
-                    "DELETE /containers/{id}/checkpoints/{checkpoint}"),
-            "websockets are not served: attach without one",
-            List.of("GET /containers/{id}/attach/ws"));
-
     private Unsupported() {}
 
     static void addTo(Router router) {
@@ -30,13 +17,40 @@ final class Unsupported {
         router.add(
                 "GET",
                 "/plugins",
+                rule("UsePlugin"),
                 exchange -> exchange.respond(200, "application/json", "[]".getBytes(StandardCharsets.UTF_8)));
-        ROUTES.forEach((why, routes) -> routes.forEach(route -> {
-            var words = route.split(" ", 2);
-            router.add(words[0], words[1], exchange -> {
-                // `docker inspect` asks for a plugin among all other kinds, and goes on only after a 404.
-                throw new HttpFailure(exchange.path().endsWith("/json") ? 404 : 501, "not supported: " + why);
-            });
-        }));
+        var build = refusal("images are not built here: build and push them elsewhere");
+        var plugins = refusal("there are no plugins");
+        var checkpoints = refusal("there are no checkpoints of containers");
+        router.add("POST", "/build", rule("UseBuild"), build)
+                .add("POST", "/session", rule("UseSession"), build)
+                .add("POST", "/grpc", rule("UseGrpc"), build)
+                .add(
+                        "POST",
+                        "/commit",
+                        rule("UseCommit"),
+                        refusal("images are not made from containers: use export and import"))
+                .add("GET", "/plugins/{rest...}", rule("UsePlugin"), plugins)
+                .add("POST", "/plugins/{rest...}", rule("UsePlugin"), plugins)
+                .add("DELETE", "/plugins/{rest...}", rule("RemovePlugin"), plugins)
+                .add("GET", "/containers/{id}/checkpoints", rule("UseCheckpoint"), checkpoints)
+                .add("POST", "/containers/{id}/checkpoints", rule("UseCheckpoint"), checkpoints)
+                .add("DELETE", "/containers/{id}/checkpoints/{checkpoint}", rule("RemoveCheckpoint"), checkpoints)
+                .add(
+                        "GET",
+                        "/containers/{id}/attach/ws",
+                        rule("AttachContainer"),
+                        refusal("websockets are not served: attach without one"));
+    }
+
+    private static Rule rule(String action) {
+        return Rule.of(UserRole.OPERATOR, action, ObjectType.OBJECT);
+    }
+
+    private static Handler refusal(String why) {
+        // `docker inspect` asks for a plugin among all other kinds, and goes on only after a 404.
+        return exchange -> {
+            throw new HttpFailure(exchange.path().endsWith("/json") ? 404 : 501, "not supported: " + why);
+        };
     }
 }

@@ -9,7 +9,10 @@ import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
-import dev.muster.manager.gate.Visible;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.RemovedImages;
@@ -48,26 +51,32 @@ public final class DockerImages {
         this.clock = clock;
     }
 
+    private static Rule changing(String action) {
+        return Rule.of(UserRole.OPERATOR, action, ObjectType.IMAGE).recording(Recorded.OUTCOME);
+    }
+
     public void addTo(Router router) {
-        router.add("GET", "/images/json", this::list)
-                .add("GET", "/images/search", DockerImages::search)
-                .add("GET", "/images/{name...}/json", exchange -> {
-                    UserImage image = find(exchange);
-                    respond(exchange, Visible.to(exchange.caller(), ImageJson.inspect(image)));
-                })
+        router.add("GET", "/images/json", Rule.view(ObjectType.IMAGE), this::list)
+                .add("GET", "/images/search", Rule.view(ObjectType.IMAGE), DockerImages::search)
+                .add(
+                        "GET",
+                        "/images/{name...}/json",
+                        Rule.view(ObjectType.IMAGE),
+                        exchange -> respond(exchange, ImageJson.inspect(find(exchange))))
                 .add(
                         "GET",
                         "/images/{name...}/history",
+                        Rule.view(ObjectType.IMAGE),
                         exchange -> respond(exchange, ImageJson.history(find(exchange))))
-                .add("POST", "/images/{name...}/tag", this::tag)
-                .add("POST", "/images/prune", this::prune)
-                .add("POST", "/build/prune", exchange -> {
+                .add("POST", "/images/{name...}/tag", changing("TagImage"), this::tag)
+                .add("POST", "/images/prune", changing("PruneImage"), this::prune)
+                .add("POST", "/build/prune", Rule.of(UserRole.OPERATOR, "PruneBuild", ObjectType.OBJECT), exchange -> {
                     // Nothing is built here, so there is no build cache. `docker system prune` calls this route.
                     ObjectNode nothing = JSON.createObjectNode().put("SpaceReclaimed", 0);
                     nothing.putArray("CachesDeleted");
                     respond(exchange, nothing);
                 })
-                .add("DELETE", "/images/{name...}", this::remove);
+                .add("DELETE", "/images/{name...}", changing("RemoveImage"), this::remove);
     }
 
     private static void respond(Exchange exchange, JsonNode body) throws IOException {

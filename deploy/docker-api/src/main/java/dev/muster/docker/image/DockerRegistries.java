@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.Exchange;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ResolvedImage;
 import java.io.IOException;
@@ -44,8 +47,14 @@ public final class DockerRegistries {
         this.login = login;
     }
 
+    /** Only for operators, because the daemon contacts registries on behalf of the caller. */
     public void addTo(Router router) {
-        router.add("GET", "/distribution/{name...}/json", this::inspect).add("POST", "/auth", this::login);
+        router.add(
+                        "GET",
+                        "/distribution/{name...}/json",
+                        Rule.of(UserRole.OPERATOR, "InspectDistribution", ObjectType.OBJECT),
+                        this::inspect)
+                .add("POST", "/auth", Rule.of(UserRole.OPERATOR, "UseAuth", ObjectType.OBJECT), this::login);
     }
 
     private void login(Exchange exchange) throws IOException {

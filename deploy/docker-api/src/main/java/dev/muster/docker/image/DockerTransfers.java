@@ -7,6 +7,10 @@ import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ImageArchive;
 import dev.muster.worker.image.ImageFailure;
@@ -37,14 +41,27 @@ public final class DockerTransfers {
         this.images = images;
     }
 
+    private static Rule transfer(String action) {
+        return Rule.of(UserRole.OPERATOR, action, ObjectType.IMAGE).recording(Recorded.REQUEST);
+    }
+
     public void addTo(Router router) {
-        router.add("POST", "/images/create", this::create)
-                .add("POST", "/images/load", this::load)
-                .add("POST", "/images/{name...}/push", this::push)
-                .add("GET", "/images/get", exchange -> save(exchange, exchange.queryAll("names")))
+        router.add(
+                        "POST",
+                        "/images/create",
+                        transfer("PullImage").objectIn(Rule.Place.QUERY, "fromImage"),
+                        this::create)
+                .add("POST", "/images/load", transfer("LoadImage"), this::load)
+                .add("POST", "/images/{name...}/push", transfer("PushImage"), this::push)
+                .add(
+                        "GET",
+                        "/images/get",
+                        transfer("SaveImage").objectIn(Rule.Place.QUERY, "names"),
+                        exchange -> save(exchange, exchange.queryAll("names")))
                 .add(
                         "GET",
                         "/images/{name...}/get",
+                        transfer("SaveImage"),
                         exchange -> save(exchange, List.of(exchange.pathParameter("name"))));
     }
 

@@ -7,9 +7,10 @@ import dev.muster.api.ImageReference;
 import dev.muster.docker.image.ImageJson;
 import dev.muster.docker.volume.VolumeJson;
 import dev.muster.http.Exchange;
-import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import dev.muster.worker.DiskUse;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -33,7 +34,7 @@ public final class DockerDiskUse {
     }
 
     public void addTo(Router router) {
-        router.add("GET", "/system/df", this::show);
+        router.add("GET", "/system/df", Rule.view(ObjectType.OBJECT), this::show);
     }
 
     private void show(Exchange exchange) throws IOException {
@@ -58,7 +59,7 @@ public final class DockerDiskUse {
         }
         if (wanted(types, "volume")) {
             ArrayNode volumes = body.putArray("Volumes");
-            use.volumes().forEach(volume -> volumes.add(volume(volume, exchange.caller())));
+            use.volumes().forEach(volume -> volumes.add(volume(volume)));
         }
         if (wanted(types, "build-cache")) {
             body.putArray("BuildCache");
@@ -96,8 +97,8 @@ public final class DockerDiskUse {
         };
     }
 
-    private static ObjectNode volume(DiskUse.VolumeUse use, HttpCaller caller) {
-        ObjectNode json = VolumeJson.of(use.volume(), caller);
+    private static ObjectNode volume(DiskUse.VolumeUse use) {
+        ObjectNode json = VolumeJson.of(use.volume());
         json.putObject("UsageData").put("Size", use.bytes()).put("RefCount", use.users());
         return json;
     }

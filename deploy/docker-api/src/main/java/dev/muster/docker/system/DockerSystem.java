@@ -13,6 +13,8 @@ import dev.muster.api.VersionResponse;
 import dev.muster.docker.request.DockerVersion;
 import dev.muster.http.Exchange;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -55,10 +57,10 @@ public final class DockerSystem {
     }
 
     public void addTo(Router router) {
-        router.add("GET", "/_ping", this::ping)
-                .add("HEAD", "/_ping", this::ping)
-                .add("GET", "/version", e -> respond(e, versionJson()))
-                .add("GET", "/info", e -> respond(e, infoJson()));
+        router.add("GET", "/_ping", Rule.view(ObjectType.OBJECT), this::ping)
+                .add("HEAD", "/_ping", Rule.view(ObjectType.OBJECT), this::ping)
+                .add("GET", "/version", Rule.view(ObjectType.OBJECT), e -> respond(e, versionJson()))
+                .add("GET", "/info", Rule.view(ObjectType.OBJECT), e -> respond(e, infoJson()));
     }
 
     private void ping(Exchange exchange) throws IOException {

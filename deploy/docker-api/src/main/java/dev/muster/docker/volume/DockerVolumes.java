@@ -10,6 +10,10 @@ import dev.muster.docker.request.Pruning;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import dev.muster.worker.volume.NodeVolumes;
 import dev.muster.worker.volume.Volume;
 import dev.muster.worker.volume.VolumeFailure;
@@ -42,12 +46,20 @@ public final class DockerVolumes {
         this.random = random;
     }
 
+    private static Rule changing(String action) {
+        return Rule.of(UserRole.OPERATOR, action, ObjectType.VOLUME).recording(Recorded.OUTCOME);
+    }
+
     public void addTo(Router router) {
-        router.add("GET", "/volumes", this::list)
-                .add("POST", "/volumes/create", this::create)
-                .add("POST", "/volumes/prune", this::prune)
-                .add("GET", "/volumes/{id}", this::inspect)
-                .add("DELETE", "/volumes/{id}", this::remove);
+        router.add("GET", "/volumes", Rule.view(ObjectType.VOLUME), this::list)
+                .add(
+                        "POST",
+                        "/volumes/create",
+                        changing("CreateVolume").objectIn(Rule.Place.BODY, "Name"),
+                        this::create)
+                .add("POST", "/volumes/prune", changing("PruneVolume"), this::prune)
+                .add("GET", "/volumes/{id}", Rule.view(ObjectType.VOLUME), this::inspect)
+                .add("DELETE", "/volumes/{id}", changing("RemoveVolume"), this::remove);
     }
 
     private void list(Exchange exchange) throws IOException {
@@ -57,9 +69,7 @@ public final class DockerVolumes {
         body.putArray("Warnings");
         ask(() -> {
             var choice = VolumeChoice.of(filters, volumes.users().keySet());
-            volumes.list().stream()
-                    .filter(choice)
-                    .forEach(volume -> found.add(VolumeJson.of(volume, exchange.caller())));
+            volumes.list().stream().filter(choice).forEach(volume -> found.add(VolumeJson.of(volume)));
             return found;
         });
         exchange.respond(200, "application/json", JSON.writeValueAsBytes(body));
@@ -69,7 +79,7 @@ public final class DockerVolumes {
         String name = new DockerRequest(exchange).id();
         Volume volume = ask(() -> volumes.inspect(name))
                 .orElseThrow(() -> new HttpFailure(404, "get " + name + ": no such volume"));
-        exchange.respond(200, "application/json", JSON.writeValueAsBytes(VolumeJson.of(volume, exchange.caller())));
+        exchange.respond(200, "application/json", JSON.writeValueAsBytes(VolumeJson.of(volume)));
     }
 
     private void create(Exchange exchange) throws IOException {
@@ -86,7 +96,7 @@ public final class DockerVolumes {
         String wanted = name;
         Volume volume = ask(() -> volumes.create(
                 new VolumeRequest(wanted, body.path("Driver").asText(""), texts(body, "DriverOpts"), labels, false)));
-        exchange.respond(201, "application/json", JSON.writeValueAsBytes(VolumeJson.of(volume, exchange.caller())));
+        exchange.respond(201, "application/json", JSON.writeValueAsBytes(VolumeJson.of(volume)));
     }
 
     private String name() {

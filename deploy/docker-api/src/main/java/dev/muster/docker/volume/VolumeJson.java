@@ -2,8 +2,6 @@ package dev.muster.docker.volume;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.http.HttpCaller;
-import dev.muster.manager.gate.Visible;
 import dev.muster.worker.volume.Volume;
 import java.util.Map;
 
@@ -14,8 +12,7 @@ public final class VolumeJson {
 
     private VolumeJson() {}
 
-    /** Viewers see no passwords. */
-    public static ObjectNode of(Volume volume, HttpCaller caller) {
+    public static ObjectNode of(Volume volume) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("Name", volume.name())
@@ -28,7 +25,6 @@ public final class VolumeJson {
             labels.put(ANONYMOUS, "");
         }
         texts(json, "Options", volume.options());
-        Visible.to(caller, json);
         return json;
     }
 

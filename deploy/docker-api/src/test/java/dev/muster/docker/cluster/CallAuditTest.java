@@ -12,12 +12,17 @@ import dev.muster.api.GetServiceRequest;
 import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.docker.image.DockerImages;
+import dev.muster.docker.volume.DockerVolumes;
+import dev.muster.http.Access;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Route;
 import dev.muster.http.Router;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.CallAudit;
+import dev.muster.manager.gate.ControlRoutes;
 import dev.muster.manager.gate.Gate;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.UserRole;
@@ -37,14 +42,25 @@ class CallAuditTest {
             _ -> new HttpCaller("ann", role, "192.0.2.1"),
             new CallAudit(() -> Optional.of(fixture.control.audit()), "elm", () -> fixture.now, Runnable::run)));
 
+    /** The real declaration of a route whose handler needs a worker. */
+    private static Route declared(String name) {
+        var real = new Router(Access.ROOT);
+        new DockerVolumes(null, null, null).addTo(real);
+        new DockerImages(null, null, null, null).addTo(real);
+        return real.routes().stream()
+                .filter(route -> route.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     @BeforeEach
     void addRoutesAndServices() {
-        ControlRoutes.add(router, () -> fixture.control, NodeNetworks.NONE, _ -> Optional.empty());
+        new ControlRoutes(() -> fixture.control, NodeNetworks.NONE, _ -> Optional.empty()).addTo(router);
         new ClusterRoutes(() -> fixture.control, NodeNetworks.NONE, () -> fixture.now).addTo(router);
-        router.add("POST", NodeCalls.backup().path(), exchange -> exchange.respond(200))
-                .add("POST", "/volumes/create", exchange -> exchange.respond(201, "", exchange.bodyBytes(100)))
-                .add("POST", "/images/{name...}/tag", exchange -> exchange.respond(201))
-                .add("DELETE", "/images/{name...}", _ -> {
+        router.add(Route.of(NodeCalls.backup()), exchange -> exchange.respond(200))
+                .add(declared("POST /volumes/create"), exchange -> exchange.respond(201, "", exchange.bodyBytes(100)))
+                .add(declared("POST /images/{name...}/tag"), exchange -> exchange.respond(201))
+                .add(declared("DELETE /images/{name...}"), _ -> {
                     throw new HttpFailure(409, "it is in use");
                 });
         var db = ControlFixture.spec("db", "postgres");

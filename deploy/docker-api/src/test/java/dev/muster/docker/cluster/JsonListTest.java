@@ -6,24 +6,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.http.HttpCaller;
 import dev.muster.manager.gate.AskedExchange;
-import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonListTest {
 
     /** Tasks of revisions 1 and 2, in turns. */
-    private static JsonNode tasks(UserRole role, int count) throws IOException {
+    private static JsonNode tasks(int count) throws IOException {
         var forms = new TaskJson(List.of());
         var exchange = new AskedExchange();
         JsonList.send(
-                exchange.by(new HttpCaller("ann", role, "192.0.2.1")),
+                exchange,
                 IntStream.range(0, count)
                         .mapToObj(i -> Task.newBuilder()
                                 .setId("t" + i)
@@ -44,19 +41,11 @@ class JsonListTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3000})
     void everyTaskIsThereWithTheSpecOfItsOwnRevision(int count) throws IOException {
-        assertThat(tasks(UserRole.ADMIN, count))
+        assertThat(tasks(count))
                 .map(task -> task.path("ID").asText() + " "
                         + task.at("/Spec/ContainerSpec/Env/0").asText())
                 .isEqualTo(IntStream.range(0, count)
                         .mapToObj(i -> "t" + i + " WORD=web." + (1 + i % 2))
                         .toList());
-    }
-
-    @Test
-    void viewersSeeNoValueInAnyPartOfALongList() throws IOException {
-        assertThat(tasks(UserRole.VIEWER, 3000))
-                .map(task -> task.at("/Spec/ContainerSpec/Env/0").asText())
-                .hasSize(3000)
-                .containsOnly("WORD=(hidden)");
     }
 }

@@ -65,6 +65,22 @@ class ResponderTest {
     }
 
     @Test
+    void seesNoValueInAnyPartOfALongList() throws IOException {
+        for (int i = 1; i < 500; i++) {
+            var spec = stored().getSpec().toBuilder();
+            spec.getAnnotationsBuilder().setName("db" + i);
+            fixture.control
+                    .services()
+                    .create(CreateServiceRequest.newBuilder().setSpec(spec).build());
+        }
+        assertThat(JSON.readTree(ask("GET", "/services", "")))
+                .map(service ->
+                        service.at("/Spec/TaskTemplate/ContainerSpec/Env/0").asText())
+                .hasSize(500)
+                .containsOnly("WORD=(hidden)");
+    }
+
+    @Test
     void scalesRestartsAndRollsBackWhileHiddenValuesStay() throws IOException {
         ServiceSpec.Builder expected = stored().getSpec().toBuilder();
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import dev.muster.worker.image.ImageFailure;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -26,7 +28,12 @@ class ProgressStreamTest {
     private ServedApi serve(ProgressStream.Work work) {
         return new ServedApi(
                 directory,
-                new Router(Access.ROOT).add("POST", "/work", exchange -> ProgressStream.serve(exchange, work)));
+                new Router(Access.ROOT)
+                        .add(
+                                "POST",
+                                "/work",
+                                Rule.view(ObjectType.OBJECT),
+                                exchange -> ProgressStream.serve(exchange, work)));
     }
 
     @Test

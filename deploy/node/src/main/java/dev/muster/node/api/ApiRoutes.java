@@ -6,7 +6,6 @@ import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeRole;
 import dev.muster.api.VersionRequest;
 import dev.muster.docker.cluster.ClusterRoutes;
-import dev.muster.docker.cluster.ControlRoutes;
 import dev.muster.docker.cluster.DockerMembership;
 import dev.muster.docker.cluster.EventRoutes;
 import dev.muster.docker.cluster.NodeNetworks;
@@ -27,6 +26,7 @@ import dev.muster.http.RpcRoutes;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.gate.CallAudit;
+import dev.muster.manager.gate.ControlRoutes;
 import dev.muster.manager.gate.Gate;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
@@ -58,7 +58,7 @@ final class ApiRoutes {
                 .unary(NodeCalls.join(), node::join)
                 .unary(NodeCalls.leave(), node::leave)
                 .unary(NodeCalls.unlock(), node::unlock)
-                .serverStreaming(NodeCalls.backup(), node::backup)
+                .serverStreaming(NodeCalls.backup(), (_, request, responses) -> node.backup(request, responses))
                 .unary(NodeCalls.restore(), node::restore)
                 .clientStreaming(NodeCalls.restoreUpload(), node::restoreUpload)
                 .unary(NodeCalls.nodeInfo(), node::nodeInfo)
@@ -68,13 +68,14 @@ final class ApiRoutes {
         new EventRoutes(part.events(), host.sources().clock()).addTo(router);
         new DockerMembership(node::init, node::join, node::leave, node::unlock).addTo(router);
         var containers = new DockerContainers(
-                host.worker(),
+                host.worker().containers(),
+                host.worker()::exec,
                 new ContainerApi(host.worker().containers(), host.options().dataDir),
                 () -> part.member().flatMap(Member::manager).map(ManagerNode::control),
                 () -> part.member().map(member -> member.identity().nodeId()).orElse(""),
                 host.sources().secureRandom());
         containers.addTo(router);
-        ControlRoutes.add(router, part::control, networks, containers::execHere);
+        new ControlRoutes(part::control, networks, containers::execHere).addTo(router);
         new DockerDiskUse(host.worker()::diskUse).addTo(router);
         new DockerVolumes(
                         host.worker().volumes(),

@@ -4,6 +4,7 @@ import dev.muster.http.Access;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Route;
 import dev.muster.metrics.Histograms;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,12 +22,7 @@ public record CountedAccess(Access access, MeterRegistry meters) implements Acce
     private static final int BROKEN = 500;
 
     @Override
-    public void expect(String route) {
-        access.expect(route);
-    }
-
-    @Override
-    public void let(String route, Exchange exchange, Handler handler) throws IOException {
+    public void let(Route route, Exchange exchange, Handler handler) throws IOException {
         var sample = Timer.start(meters);
         int status = BROKEN;
         try {
@@ -44,12 +40,12 @@ public record CountedAccess(Access access, MeterRegistry meters) implements Acce
                     "muster.http.request.duration",
                     "Requests to the API, from their head to the end of the answer",
                     "route",
-                    route,
+                    route.name(),
                     "code",
                     "" + status));
             Counter.builder("muster.http.requests")
                     .description("Requests to the API")
-                    .tags("route", route, "code", "" + status)
+                    .tags("route", route.name(), "code", "" + status)
                     .register(meters)
                     .increment();
         }

@@ -11,6 +11,8 @@ import dev.muster.metrics.Families;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.member.Member;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import dev.muster.worker.metrics.ContainerMetrics;
 import dev.muster.worker.metrics.DeviceMetrics;
 import dev.muster.worker.metrics.HostMetrics;
@@ -80,10 +82,15 @@ public final class MetricsRoutes {
     }
 
     public void addTo(Router router) {
-        router.add("GET", "/metrics", daemon)
-                .add("GET", "/metrics/containers", containers)
-                .add("GET", "/metrics/host", machine)
-                .add("GET", "/sd", this::targets);
+        add(router, daemon, containers, machine, this::targets);
+    }
+
+    public static void add(Router router, Handler daemon, Handler containers, Handler machine, Handler targets) {
+        var rule = Rule.view(ObjectType.OBJECT);
+        router.add("GET", "/metrics", rule, daemon)
+                .add("GET", "/metrics/containers", rule, containers)
+                .add("GET", "/metrics/host", rule, machine)
+                .add("GET", "/sd", rule, targets);
     }
 
     /** The scrape targets that this manager knows, whether or not there is a leader. */

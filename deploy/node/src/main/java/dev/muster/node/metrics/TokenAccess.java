@@ -4,6 +4,7 @@ import dev.muster.http.Access;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Route;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,12 +39,7 @@ record TokenAccess(Path file) implements Access {
     }
 
     @Override
-    public void expect(String route) {
-        // The token is valid for all pages of its listener.
-    }
-
-    @Override
-    public void let(String route, Exchange exchange, Handler handler) throws IOException {
+    public void let(Route route, Exchange exchange, Handler handler) throws IOException {
         var said = exchange.header("Authorization").orElse("");
         if (!said.startsWith(BEARER)
                 || !MessageDigest.isEqual(

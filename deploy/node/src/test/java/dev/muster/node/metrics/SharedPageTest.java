@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
 import dev.muster.metrics.Families;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -54,7 +56,8 @@ class SharedPageTest {
 
     @Test
     void onePageServesAllForASecond() throws Exception {
-        try (var server = new HttpServer(new Router(TokenAccess.of(Optional.empty())).add("GET", "/metrics", page))) {
+        try (var server = new HttpServer(new Router(TokenAccess.of(Optional.empty()))
+                .add("GET", "/metrics", Rule.view(ObjectType.OBJECT), page))) {
             var address = listen(server);
             var first = get(address);
             now.addAndGet(SECOND - 1);
@@ -73,7 +76,8 @@ class SharedPageTest {
     @Test
     void whereThereIsATokenOnlyWhoKnowsItIsAnswered() throws Exception {
         Path token = Files.writeString(dir.resolve("token"), "first\n");
-        try (var server = new HttpServer(new Router(TokenAccess.of(Optional.of(token))).add("GET", "/metrics", page))) {
+        try (var server = new HttpServer(new Router(TokenAccess.of(Optional.of(token)))
+                .add("GET", "/metrics", Rule.view(ObjectType.OBJECT), page))) {
             var address = listen(server);
             assertThat(get(address).statusCode()).isEqualTo(401);
             assertThat(get(address, "Authorization", "Bearer other").statusCode())

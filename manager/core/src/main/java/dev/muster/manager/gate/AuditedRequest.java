@@ -8,12 +8,13 @@ import dev.muster.api.AuditText;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.http.Exchange;
-import dev.muster.manager.access.AccessRules;
+import dev.muster.http.Route;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,27 +23,19 @@ import java.util.stream.Stream;
  * @param exchange for the handler, with the whole body still to be read
  * @param start the start of the body, if the object's name is there
  */
-record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
+record AuditedRequest(Route route, Exchange exchange, Optional<byte[]> start) {
     /** A larger request, such as a big stack, may be recorded without its name. */
     private static final int MAX_BYTES = 64 * 1024;
 
-    /** The routes of Docker's API whose object is named in the body. */
-    private static final Set<String> NAMED_IN_JSON = Set.of(
-            "POST /volumes/create",
-            "POST /services/create",
-            "POST /networks/create",
-            "POST /secrets/create",
-            "POST /configs/create");
-
-    private static final String FORM = "POST /do/";
     private static final int MAX_OBJECTS = 16;
     private static final Set<String> NAMES = Set.of("id", "name", "task");
     private static final Set<String> PARTS = Set.of("spec", "annotations", "order");
     private static final JsonMapper JSON = new JsonMapper();
 
-    static AuditedRequest of(String route, Exchange exchange) throws IOException {
-        if (NAMED_IN_JSON.contains(route)
-                || route.startsWith(FORM)
+    static AuditedRequest of(Route route, Exchange exchange) throws IOException {
+        Rule.Place place = route.rule().place();
+        if (place == Rule.Place.BODY
+                || place == Rule.Place.BODY_LIST
                 || exchange.header("Content-Type").equals(Optional.of("application/proto"))) {
             byte[] start = exchange.body().readNBytes(MAX_BYTES);
             return new AuditedRequest(route, exchange.unread(start), Optional.of(start));
@@ -52,28 +45,18 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
 
     /** The name or id of the object, as the caller gave it; empty if there is none. */
     String object() {
-        return AuditText.shortened(message().flatMap(AuditedRequest::name).orElseGet(this::dockerObject));
+        return String.join(" ", objects());
     }
 
     /** As {@link #object}, but a form of the dashboard may name several. */
     List<String> objects() {
-        if (!route.startsWith(FORM)) {
-            return Stream.of(object()).filter(name -> !name.isEmpty()).toList();
-        }
-        String type = AuditedRoute.of(route).type();
-        Stream<String> names;
-        if (route.endsWith("-services")) {
-            // Words of the form ID:VERSION.
-            names = Stream.of(field("services").split("\\s+", -1)).map(word -> word.replaceFirst(":.*", ""));
-        } else {
-            names = Stream.of(field(
-                    switch (type) {
-                        case "user", "volume", "stack" -> type;
-                        case "service", "node", "network", "secret", "config" ->
-                            route.startsWith(FORM + "create-") ? "name" : "id";
-                        default -> "";
-                    }));
-        }
+        String key = route.rule().key();
+        Stream<String> names = switch (route.rule().place()) {
+            case PATH -> message().flatMap(AuditedRequest::name).or(this::inPath).stream();
+            case QUERY -> Stream.of(inQuery(key));
+            case BODY -> Stream.of(field(key));
+            case BODY_LIST -> Stream.of(field(key).split("\\s+", -1)).map(word -> word.replaceFirst(":.*", ""));
+        };
         return names.map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .limit(MAX_OBJECTS)
@@ -81,31 +64,25 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
                 .toList();
     }
 
-    private String dockerObject() {
-        for (var parameter : new String[] {"id", "name", "task", "user"}) {
-            if (route.contains("{" + parameter)) {
-                return exchange.pathParameter(parameter);
-            }
-        }
-        return switch (route) {
-            case "POST /images/create" -> image("fromImage");
-            case "GET /images/get" -> String.join(" ", exchange.queryAll("names"));
-            default -> NAMED_IN_JSON.contains(route) ? field("Name") : "";
-        };
+    private Optional<String> inPath() {
+        return Stream.of("id", "name", "task", "user")
+                .filter(parameter -> route.pattern().contains("{" + parameter))
+                .findFirst()
+                .map(exchange::pathParameter);
     }
 
     /** The name that an image gets; empty for other calls. */
     String newName() {
-        return route.startsWith("POST /images/") ? AuditText.shortened(image("repo")) : "";
+        return route.rule().type() == ObjectType.IMAGE && route.method().equals("POST")
+                ? AuditText.shortened(inQuery("repo"))
+                : "";
     }
 
-    private String image(String parameter) {
-        return exchange.query(parameter)
-                .filter(name -> !name.isEmpty())
-                .map(name -> Stream.of(name, exchange.query("tag").orElse(""))
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining(":")))
-                .orElse("");
+    /** The tag of an image comes in a parameter of its own. */
+    private String inQuery(String parameter) {
+        String names = String.join(" ", exchange.queryAll(parameter));
+        String tag = exchange.query("tag").orElse("");
+        return names.isEmpty() || tag.isEmpty() ? names : names + ":" + tag;
     }
 
     /** A text of the body's JSON object; empty if there is none. The body may be cut off after it. */
@@ -137,7 +114,7 @@ record AuditedRequest(String route, Exchange exchange, Optional<byte[]> start) {
     }
 
     private Optional<Message> message() {
-        var call = AccessRules.call(route);
+        var call = route.call();
         try {
             return call.isPresent() && start.isPresent()
                     ? Optional.of((Message) call.get().requests().parseFrom(start.get()))

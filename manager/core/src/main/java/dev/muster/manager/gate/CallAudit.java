@@ -8,10 +8,11 @@ import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Route;
 import dev.muster.manager.control.user.Audit;
-import dev.muster.manager.gate.AuditedRoute.Recorded;
 import dev.muster.manager.write.AuditLog;
 import dev.muster.manager.write.CurrentActor;
+import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Records the calls that leave no change in the cluster's state, as {@link AuditedRoute} says. An entry that the cluster
+ * Records the calls that leave no change in the cluster's state, as their rules say. An entry that the cluster
  * cannot take goes only to the daemon's log, and the call goes on: a backup is needed most when managers fail. Any
  * thread.
  */
@@ -57,14 +58,15 @@ public final class CallAudit {
     }
 
     /** Records a call that the caller's role does not allow. */
-    void refused(String route, Exchange exchange) throws IOException {
+    void refused(Route route, Exchange exchange) throws IOException {
         failed(AuditedRequest.of(route, exchange), 403);
     }
 
     /** Runs a call that is allowed. */
-    void run(String route, Exchange exchange, Handler handler) throws IOException {
-        var recorded = AuditedRoute.of(route).recorded();
-        if (recorded == Recorded.NOTHING) {
+    void run(Route route, Exchange exchange, Handler handler) throws IOException {
+        var recorded = route.rule().recorded();
+        boolean reads = route.method().equals("GET") || route.method().equals("HEAD");
+        if (recorded == Recorded.NOTHING || (recorded == Recorded.FAILURE && reads)) {
             handler.handle(exchange);
             return;
         }
@@ -89,7 +91,7 @@ public final class CallAudit {
         var role = request.exchange().caller().role();
         switch (recorded) {
             case NOTHING -> {}
-            case FAILURE, REQUEST -> {
+            case FAILURE, REQUEST, CONTAINER_ACTION -> {
                 // After an error of the server it is not known whether a change was made. If so, it has its own entry.
                 if (status >= 400 && status < 500) {
                     failed(request, status);
@@ -145,7 +147,7 @@ public final class CallAudit {
             case 409 -> "failed: conflict";
             default -> "failed";
         };
-        String type = AuditedRoute.of(request.route()).type();
+        String type = request.route().rule().type().word();
         var entry = entry(request, "").setCategory(Category.FAILURE).setResult(result);
         for (String object : request.objects()) {
             String name = audit.get().flatMap(log -> log.nameOf(type, object)).orElse(object);
@@ -160,14 +162,14 @@ public final class CallAudit {
     }
 
     private static AuditEntry.Builder entry(AuditedRequest request, String object) {
-        return entry(request, object, AuditedRoute.of(request.route()).type());
+        return entry(request, object, request.route().rule().type().word());
     }
 
     /** The object has no kind and no id, so that the entry is not taken for an event in that object's history. */
     private static AuditEntry.Builder entry(AuditedRequest request, String object, String type) {
         var entry = AuditEntry.newBuilder()
                 .setActor(actor(request.exchange().caller()))
-                .setAction(AuditedRoute.of(request.route()).action());
+                .setAction(request.route().rule().action());
         if (!object.isEmpty()) {
             entry.addSubjects(AuditSubject.newBuilder().setType(type).setName(object));
         }

@@ -18,7 +18,7 @@ import java.util.List;
  * Restricts a responder's update of a service. Clients send a whole spec, in which this role's values are hidden. So
  * the update is made from the stored spec, and takes only the number of tasks and the restart counter from the request.
  */
-public final class ResponderUpdate {
+final class ResponderUpdate {
     private ResponderUpdate() {}
 
     /**
@@ -26,7 +26,7 @@ public final class ResponderUpdate {
      *
      * @throws ControlFailure if the request asks for more than its caller may do
      */
-    public static UpdateServiceRequest allowed(HttpCaller caller, Control control, UpdateServiceRequest request) {
+    static UpdateServiceRequest allowed(HttpCaller caller, Control control, UpdateServiceRequest request) {
         if (caller.role().includes(UserRole.OPERATOR) || request.getRollback()) {
             return request;
         }

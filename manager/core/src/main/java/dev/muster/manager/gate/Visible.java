@@ -1,6 +1,7 @@
 package dev.muster.manager.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -8,10 +9,15 @@ import com.google.protobuf.Message;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.GetClusterResponse;
+import dev.muster.api.Node;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.ServiceHistoryRequest;
+import dev.muster.api.Task;
+import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +27,7 @@ import java.util.regex.Pattern;
  * Removes from responses what the caller may not see. Only operators see the values of environment variables, which
  * often hold passwords, and the passwords in mount options. Only admins see join tokens. Pure.
  */
-public final class Visible {
+final class Visible {
     private static final String HIDDEN = "(hidden)";
 
     /** Matches a password in mount options: of CIFS, where two commas stand for one, or of Ceph. */
@@ -31,17 +37,19 @@ public final class Visible {
     /** Matches the password in an address such as {@code //user:password@host/share}. */
     private static final Pattern IN_ADDRESS = Pattern.compile("(?s)^([^/]*//[^/:@]*:).*@");
 
+    private static final JsonMapper JSON = new JsonMapper();
+
     private Visible() {}
 
     /** Restricts a viewer's request, so that it does not ask for values that may be passwords. */
-    public static ServiceHistoryRequest asked(HttpCaller caller, ServiceHistoryRequest request) {
+    static ServiceHistoryRequest asked(HttpCaller caller, ServiceHistoryRequest request) {
         return caller.role().seesValues()
                 ? request
                 : request.toBuilder().setShowValues(false).build();
     }
 
     /** Filters the response to one of Muster's calls. */
-    public static <M extends Message> M to(HttpCaller caller, M answer) {
+    static <M extends Message> M to(HttpCaller caller, M answer) {
         if (caller.role() == UserRole.ADMIN) {
             return answer;
         }
@@ -70,6 +78,8 @@ public final class Visible {
                 volume.toBuilder()
                         .putAllOptions(withoutPasswords(volume.getOptionsMap()))
                         .build();
+            // Lists of these are long, and they have no values.
+            case Task _, Node _ -> message;
             default -> withoutInnerValues(message);
         };
     }
@@ -90,12 +100,20 @@ public final class Visible {
         return shown.build();
     }
 
-    /** Filters a response of Docker's API in place. */
-    public static JsonNode to(HttpCaller caller, JsonNode answer) {
-        if (!caller.role().seesValues()) {
-            hideValues(answer);
+    /** Filters the JSON of a node's own containers, images and volumes, which come from no call of the cluster. */
+    static Exchange to(HttpCaller caller, Exchange exchange) {
+        return caller.role().seesValues() ? exchange : exchange.filteringJson(Visible::withoutValues);
+    }
+
+    private static byte[] withoutValues(byte[] json) {
+        try {
+            JsonNode whole = JSON.readTree(json);
+            JsonNode shown = whole.deepCopy();
+            hideValues(shown);
+            return shown.equals(whole) ? json : JSON.writeValueAsBytes(shown);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return answer;
     }
 
     private static void hideValues(JsonNode node) {

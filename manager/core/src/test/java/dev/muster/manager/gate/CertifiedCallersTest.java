@@ -20,6 +20,8 @@ import dev.muster.pki.ClientTrust;
 import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.NodeKeys;
 import dev.muster.pki.PeerIdentity;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -88,6 +90,7 @@ class CertifiedCallersTest {
         router.add(
                 "GET",
                 "/nodes",
+                Rule.view(ObjectType.OBJECT),
                 exchange -> exchange.respond(
                         200,
                         "text/plain",
@@ -203,7 +206,7 @@ class CertifiedCallersTest {
     void aStreamEndsWhenItsClientIsRemoved() throws Exception {
         var begun = new CountDownLatch(1);
         var gone = new CountDownLatch(1);
-        router.add("GET", "/events", exchange -> {
+        router.add("GET", "/events", Rule.view(ObjectType.OBJECT), exchange -> {
             exchange.onClientGone(gone::countDown);
             try (var out = exchange.stream(200, "text/plain")) {
                 out.write("one".getBytes(UTF_8));

@@ -1,17 +1,21 @@
 package dev.muster.manager.dashboard;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.LetterCase;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.RpcFailure;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The actions on the pages. Each action is {@code POST /do/NAME}, handled by a class for its kind of object. It makes
@@ -24,27 +28,62 @@ final class Actions {
     /** Forms may contain stack files. */
     private static final int MAX_FORM_BYTES = 2 * 1024 * 1024;
 
-    private final List<Map<String, Function<Form, Outcome>>> kinds;
+    private final Router router;
+    private final Supplier<Control> control;
     private final Runnable changed;
 
-    /** @param changed runs after each action */
-    Actions(Supplier<Control> control, Runnable changed) {
-        this.kinds = List.of(
-                new ServiceActions(control).byName(),
-                new MarkedServices(control).byName(),
-                new StackActions(control).byName(),
-                new NodeActions(control).byName(),
-                new ObjectActions(control).byName(),
-                new PayloadActions(control).byName(),
-                new ClusterActions(control).byName(),
-                new UserActions(control).byName());
+    private Actions(Router router, Supplier<Control> control, Runnable changed) {
+        this.router = router;
+        this.control = control;
         this.changed = changed;
     }
 
-    Router addTo(Router router) {
-        kinds.forEach(actions -> actions.forEach(
-                (name, action) -> router.add("POST", "/do/" + name, exchange -> answer(exchange, action))));
+    /** @param changed runs after each action */
+    static Router addTo(Router router, Supplier<Control> control, Runnable changed) {
+        var actions = new Actions(router, control, changed);
+        ServiceActions.addTo(actions);
+        MarkedServices.addTo(actions);
+        StackActions.addTo(actions);
+        NodeActions.addTo(actions);
+        ObjectActions.addTo(actions);
+        PayloadActions.addTo(actions);
+        ClusterActions.addTo(actions);
+        UserActions.addTo(actions);
         return router;
+    }
+
+    /** Adds the actions of one class. */
+    interface Group<T> {
+        /** The rule is that of the call that the action makes, or a stricter one. */
+        Group<T> add(String name, Rule rule, BiFunction<T, Form, Outcome> action);
+    }
+
+    /** @param field names the object in these forms, unless a rule has another field */
+    <T> Group<T> of(Function<Calls, T> handler, String field) {
+        return new Group<>() {
+            @Override
+            public Group<T> add(String name, Rule rule, BiFunction<T, Form, Outcome> action) {
+                Rule own = rule.place() == Rule.Place.PATH && !field.isEmpty()
+                        ? rule.objectIn(Rule.Place.BODY, field)
+                        : rule;
+                router.add(
+                        "POST",
+                        "/do/" + name,
+                        own.named(auditName(name)),
+                        exchange -> answer(
+                                exchange,
+                                form -> action.apply(
+                                        handler.apply(new Calls(control.get(), exchange.caller())), form)));
+                return this;
+            }
+        };
+    }
+
+    /** {@code remove-service} becomes {@code RemoveService}. */
+    private static String auditName(String name) {
+        return Stream.of(name.split("-", -1))
+                .map(word -> LetterCase.upper(word.substring(0, 1)) + word.substring(1))
+                .collect(Collectors.joining());
     }
 
     private void answer(Exchange exchange, Function<Form, Outcome> action) throws IOException {

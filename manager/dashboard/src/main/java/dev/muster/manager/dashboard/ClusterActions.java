@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.Durations;
 import dev.muster.api.ExternalCa;
 import dev.muster.api.GetClusterRequest;
@@ -13,45 +14,48 @@ import dev.muster.api.Node;
 import dev.muster.api.Reachability;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
 import dev.muster.manager.dashboard.view.ClusterSettingsView;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/** Actions on the cluster itself. Any thread. */
+/** Actions on the cluster itself. One request. */
 final class ClusterActions {
     private static final String REPLACE = "replace the root";
 
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    ClusterActions(Supplier<Control> control) {
-        this.control = control;
+    ClusterActions(Calls calls) {
+        this.calls = calls;
     }
 
-    Map<String, Function<Form, Outcome>> byName() {
-        return Map.of(
-                "join-commands", _ -> joinCommands(),
-                "rotate-token", this::rotateToken,
-                "rotate-root", this::rotateRoot,
-                "settings", this::settings);
+    static void addTo(Actions actions) {
+        actions.of(ClusterActions::new, "")
+                .add(
+                        "join-commands",
+                        Rule.of(UserRole.ADMIN, "JoinCommands", ObjectType.OBJECT),
+                        (own, _) -> own.joinCommands())
+                .add("rotate-token", ControlCalls.updateCluster().rule(), ClusterActions::rotateToken)
+                .add("rotate-root", ControlCalls.updateCluster().rule(), ClusterActions::rotateRoot)
+                .add("settings", ControlCalls.updateCluster().rule(), ClusterActions::settings);
     }
 
     private GetClusterResponse cluster() {
-        return control.get().clusters().get(GetClusterRequest.getDefaultInstance());
+        return calls.call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance());
     }
 
     /** Anyone with a token can join, so the audit log records who has seen the tokens. */
     private Part joinCommands() {
         GetClusterResponse cluster = cluster();
-        control.get()
+        calls.control()
                 .audit()
                 .note(
                         "ShowJoinTokens",
@@ -60,13 +64,15 @@ final class ClusterActions {
                                 .setId(cluster.getCluster().getId())
                                 .build()),
                         "");
-        String address = control.get().nodes().list(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                .filter(node -> node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE)
-                .map(Node::getManagerStatus)
-                .filter(manager -> !manager.getAddress().isEmpty())
-                .map(manager -> manager.getAddress())
-                .findFirst()
-                .orElse("MANAGER:2377");
+        String address =
+                calls.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+                        .filter(node ->
+                                node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE)
+                        .map(Node::getManagerStatus)
+                        .filter(manager -> !manager.getAddress().isEmpty())
+                        .map(manager -> manager.getAddress())
+                        .findFirst()
+                        .orElse("MANAGER:2377");
         return new Part(Pages.write(out -> JtetokensGenerated.render(
                 out,
                 null,
@@ -75,9 +81,9 @@ final class ClusterActions {
     }
 
     private Cluster update(Form form, UpdateClusterRequest.Builder request) {
-        return control.get()
-                .clusters()
-                .update(request.setVersion(form.number("version")).build())
+        return calls.call(
+                        ControlCalls.updateCluster(),
+                        request.setVersion(form.number("version")).build())
                 .getCluster();
     }
 
@@ -147,7 +153,7 @@ final class ClusterActions {
         try {
             return Durations.of(GoDuration.parse(form.text(name).strip()));
         } catch (SyntaxFailure failure) {
-            throw new HttpFailure(400, failure.getMessage());
+            throw new HttpFailure(400, String.valueOf(failure.getMessage()));
         }
     }
 }

@@ -1,9 +1,11 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.ControlCalls;
 import dev.muster.http.ConnectionLimits;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Route;
 import dev.muster.http.Router;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.user.Audit;
@@ -13,10 +15,15 @@ import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.gate.CallAudit;
 import dev.muster.manager.gate.Gate;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -62,17 +69,18 @@ public final class Dashboard implements Handler {
         var cache = new PageCache(context);
         var pages = new Pages(cache, context);
         var shells = new Shells(context.control(), random);
-        this.inside = new Actions(context.control(), cache::forget)
-                .addTo(new Router(access))
-                .add("GET", "/view/{page...}", pages::send)
-                .add("GET", "/view/users", pages::send)
-                .add("GET", "/view/users/{user}", pages::send)
-                .add("GET", "/view/audit", pages::send)
-                .add("GET", "/lines", new LogLines(context)::send)
-                .add("POST", "/terminal/{task}", shells::run)
-                .add("POST", "/typed/{shell}", shells::type)
-                .add("POST", "/resized/{shell}", shells::resize)
-                .add("POST", "/logout", logins::logout);
+        Rule users = Rule.of(UserRole.ADMIN, "UsersView", ObjectType.OBJECT);
+        Rule exec = ControlCalls.exec().rule();
+        this.inside = Actions.addTo(new Router(access), context.control(), cache::forget)
+                .add("GET", "/view/{page...}", Rule.view(ObjectType.OBJECT), pages::send)
+                .add("GET", "/view/users", users, pages::send)
+                .add("GET", "/view/users/{user}", users, pages::send)
+                .add("GET", "/view/audit", ControlCalls.listAudit().rule().named("AuditView"), pages::send)
+                .add("GET", "/lines", ControlCalls.serviceLogs().rule(), new LogLines(context)::send)
+                .add("POST", "/terminal/{task}", exec.named("UseTerminal"), shells::run)
+                .add("POST", "/typed/{shell}", exec.named("UseTyped").recording(Recorded.NOTHING), shells::type)
+                .add("POST", "/resized/{shell}", exec.named("UseResized").recording(Recorded.NOTHING), shells::resize)
+                .add("POST", "/logout", Rule.view(ObjectType.OBJECT), logins::logout);
     }
 
     /** Empty while there is no leader, so that no answer waits for an entry that cannot be written. */
@@ -145,6 +153,11 @@ public final class Dashboard implements Handler {
         if (!own) {
             throw new HttpFailure(403, "this comes from a page of another site: nothing was done");
         }
+    }
+
+    /** The routes for users who have signed in. */
+    public List<Route> routes() {
+        return inside.routes();
     }
 
     /** Ends the log streams and shells of users who were signed out or whose role has changed. */

@@ -3,12 +3,13 @@ package dev.muster.manager.dashboard;
 import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.ApplyStackRequest.ResolveImage;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackVariables;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.PlanView;
+import dev.muster.manager.gate.Calls;
 import dev.muster.stack.StackFiles;
 import dev.muster.stack.StackResult;
 import dev.muster.stack.StackTexts;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Deploys a typed or pasted stack file, after a preview of its changes. It reads no files of this host: a stack file
@@ -35,10 +35,10 @@ final class Deployment {
 
     private static final int MAX_FILES = 20;
 
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    Deployment(Supplier<Control> control) {
-        this.control = control;
+    Deployment(Calls calls) {
+        this.calls = calls;
     }
 
     /** The changes that a deployment would make, or the errors in the file. */
@@ -65,7 +65,7 @@ final class Deployment {
      */
     private List<PlanView.Lost> lost(Form form, StackResult.Parsed parsed, ApplyStackResponse plan) {
         Optional<List<String>> known =
-                control.get().stacks().variables(parsed.specs().getNamespace());
+                calls.control().stacks().variables(parsed.specs().getNamespace());
         boolean updates =
                 plan.getActionsList().stream().anyMatch(action -> action.getAction() == StackAction.Action.UPDATE);
         return parsed.unset().stream()
@@ -95,7 +95,7 @@ final class Deployment {
     }
 
     private ApplyStackResponse apply(ApplyStackRequest.Builder request) {
-        return control.get().stacks().apply(request.build());
+        return calls.call(ControlCalls.applyStack(), request.build());
     }
 
     private static ApplyStackRequest.Builder request(Form form, StackResult.Parsed parsed) {

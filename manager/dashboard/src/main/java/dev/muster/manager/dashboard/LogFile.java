@@ -10,6 +10,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.LogSearch;
+import dev.muster.manager.gate.Calls;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -59,7 +60,7 @@ final class LogFile {
         Thread reader = Thread.currentThread();
         exchange.onClientGone(reader::interrupt);
         try {
-            context.control().get().logs().read(request, response -> {
+            new Calls(context.control().get(), exchange.caller()).logs(request, response -> {
                 response.getMessagesList().forEach(lines::add);
                 if (!response.getWarning().isEmpty()) {
                     warnings.add(response.getWarning());

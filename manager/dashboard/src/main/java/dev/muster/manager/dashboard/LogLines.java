@@ -11,6 +11,7 @@ import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.LogSearch;
+import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Responses;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -61,10 +62,11 @@ final class LogLines {
         try (OutputStream out = exchange.stream(200, "application/x-ndjson")) {
             var writer = new LineWriter(out, context.state(), question.search());
             try {
-                NewestLines page =
-                        page(question.selector(), options.setTail(most), new NewestLines(most, MAX_BYTES), writer);
+                var calls = new Calls(context.control().get(), exchange.caller());
+                NewestLines page = page(
+                        calls, question.selector(), options.setTail(most), new NewestLines(most, MAX_BYTES), writer);
                 if (follow) {
-                    follow(question.selector(), options.clearTail(), page, writer);
+                    follow(calls, question.selector(), options.clearTail(), page, writer);
                 }
             } catch (ControlFailure failure) {
                 writer.note("warning", failure.text());
@@ -87,9 +89,10 @@ final class LogLines {
     /**
      * Writes the existing lines. The nodes' lines arrive interleaved, so they are in order only after all have arrived.
      */
-    private NewestLines page(LogSelector selector, LogOptions.Builder options, NewestLines page, LineWriter writer)
+    private NewestLines page(
+            Calls calls, LogSelector selector, LogOptions.Builder options, NewestLines page, LineWriter writer)
             throws IOException {
-        read(selector, options, response -> {
+        read(calls, selector, options, response -> {
             response.getMessagesList().forEach(page::add);
             warn(response, writer);
             writer.pulse();
@@ -107,7 +110,8 @@ final class LogLines {
      * Follows the lines after the page: for a task on the page, those after its last line there; for other tasks, all
      * that are not older than the page.
      */
-    private void follow(LogSelector selector, LogOptions.Builder options, NewestLines page, LineWriter writer)
+    private void follow(
+            Calls calls, LogSelector selector, LogOptions.Builder options, NewestLines page, LineWriter writer)
             throws IOException {
         List<LogMessage> lines = page.inOrder();
         var last = new TreeMap<String, LogPlace>();
@@ -116,7 +120,7 @@ final class LogLines {
         Optional<LogPlace> oldest = page.leftOut() ? Optional.of(LogOrder.of(lines.getFirst())) : Optional.empty();
         oldest.ifPresent(place -> options.setSince(place.getTime()));
         var flood = new LineRateLimit(MAX_PER_SECOND);
-        read(selector, options, response -> {
+        read(calls, selector, options, response -> {
             Instant now = context.clock().instant();
             long leftOut = flood.takeLeftOut(now);
             if (leftOut > 0) {
@@ -135,10 +139,11 @@ final class LogLines {
         });
     }
 
-    private void read(LogSelector selector, LogOptions.Builder options, Responses<ServiceLogsResponse> sink)
+    private void read(
+            Calls calls, LogSelector selector, LogOptions.Builder options, Responses<ServiceLogsResponse> sink)
             throws IOException {
         var request = ServiceLogsRequest.newBuilder().setSelector(selector).setOptions(options);
-        context.control().get().logs().read(request.build(), sink);
+        calls.logs(request.build(), sink);
     }
 
     private static void warn(ServiceLogsResponse response, LineWriter writer) throws IOException {

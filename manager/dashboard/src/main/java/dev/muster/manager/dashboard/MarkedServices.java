@@ -1,19 +1,18 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.Rule;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Actions on several selected services. Each service is handled separately, and the response names those that were
@@ -22,14 +21,22 @@ import java.util.function.Supplier;
 final class MarkedServices {
     private static final int MAX = 200;
 
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    MarkedServices(Supplier<Control> control) {
-        this.control = control;
+    MarkedServices(Calls calls) {
+        this.calls = calls;
     }
 
-    Map<String, Function<Form, Outcome>> byName() {
-        return Map.of("restart-services", this::restart, "remove-services", this::remove);
+    static void addTo(Actions actions) {
+        actions.of(MarkedServices::new, "services")
+                .add(
+                        "restart-services",
+                        ControlCalls.updateService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
+                        MarkedServices::restart)
+                .add(
+                        "remove-services",
+                        ControlCalls.removeService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
+                        MarkedServices::remove);
     }
 
     /** A service as it was shown. */
@@ -52,17 +59,18 @@ final class MarkedServices {
 
     /** Applies the action to one service, and returns the service's name. */
     @FunctionalInterface
-    private interface Deed {
-        String to(Control calls, Marked service);
+    private interface Action {
+        String to(Marked service);
     }
 
     private Done restart(Form form) {
-        return each(form, " being restarted.", (calls, marked) -> {
-            Service service = service(calls, marked);
+        return each(form, " being restarted.", marked -> {
+            Service service = service(marked);
             ServiceSpec.Builder spec = service.getSpec().toBuilder();
             spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
-            calls.services()
-                    .update(UpdateServiceRequest.newBuilder()
+            calls.call(
+                    ControlCalls.updateService(),
+                    UpdateServiceRequest.newBuilder()
                             .setId(marked.id())
                             .setVersion(marked.version())
                             .setSpec(spec)
@@ -74,21 +82,21 @@ final class MarkedServices {
     private Done remove(Form form) {
         int marked = Marked.of(form).size();
         form.confirms(marked + (marked == 1 ? " service" : " services"));
-        return each(form, " removed.", (calls, one) -> {
-            Service service = service(calls, one);
-            calls.services()
-                    .remove(RemoveServiceRequest.newBuilder().setId(one.id()).build());
+        return each(form, " removed.", one -> {
+            Service service = service(one);
+            calls.call(
+                    ControlCalls.removeService(),
+                    RemoveServiceRequest.newBuilder().setId(one.id()).build());
             return name(service);
         });
     }
 
-    private Done each(Form form, String done, Deed deed) {
-        Control calls = control.get();
+    private Done each(Form form, String done, Action action) {
         List<String> names = new ArrayList<>();
         List<String> refused = new ArrayList<>();
         for (Marked marked : Marked.of(form)) {
             try {
-                names.add(deed.to(calls, marked));
+                names.add(action.to(marked));
             } catch (ControlFailure failure) {
                 refused.add(
                         failure.text().equals("update out of sequence")
@@ -103,9 +111,10 @@ final class MarkedServices {
         return new Done(String.join(", ", names) + (names.size() == 1 ? " is" : " are") + done + problems);
     }
 
-    private static Service service(Control calls, Marked marked) {
-        return calls.services()
-                .get(GetServiceRequest.newBuilder().setId(marked.id()).build())
+    private Service service(Marked marked) {
+        return calls.call(
+                        ControlCalls.getService(),
+                        GetServiceRequest.newBuilder().setId(marked.id()).build())
                 .getService();
     }
 

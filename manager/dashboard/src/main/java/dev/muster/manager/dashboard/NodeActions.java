@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Availability;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
@@ -9,44 +10,42 @@ import dev.muster.api.NodeSpec;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.gate.Calls;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/** Actions on nodes. Any thread. */
+/** Actions on nodes. One request. */
 final class NodeActions {
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    NodeActions(Supplier<Control> control) {
-        this.control = control;
+    NodeActions(Calls calls) {
+        this.calls = calls;
     }
 
-    Map<String, Function<Form, Outcome>> byName() {
-        return Map.of(
-                "availability", this::availability,
-                "node-label", this::label,
-                "node-unlabel", this::unlabel,
-                "node-role", this::role,
-                "remove-node", this::remove);
+    static void addTo(Actions actions) {
+        actions.of(NodeActions::new, "id")
+                .add("availability", ControlCalls.updateNode().rule(), NodeActions::availability)
+                .add("node-label", ControlCalls.updateNode().rule(), NodeActions::label)
+                .add("node-unlabel", ControlCalls.updateNode().rule(), NodeActions::unlabel)
+                .add("node-role", ControlCalls.updateNode().rule(), NodeActions::role)
+                .add("remove-node", ControlCalls.removeNode().rule(), NodeActions::remove);
     }
 
     private Node node(Form form) {
-        return control.get()
-                .nodes()
-                .get(GetNodeRequest.newBuilder().setId(form.text("id")).build())
+        return calls.call(
+                        ControlCalls.getNode(),
+                        GetNodeRequest.newBuilder().setId(form.text("id")).build())
                 .getNode();
     }
 
     private Node update(Form form, NodeSpec.Builder spec) {
-        return control.get()
-                .nodes()
-                .update(UpdateNodeRequest.newBuilder()
-                        .setId(form.text("id"))
-                        .setVersion(form.number("version"))
-                        .setSpec(spec)
-                        .build())
+        return calls.call(
+                        ControlCalls.updateNode(),
+                        UpdateNodeRequest.newBuilder()
+                                .setId(form.text("id"))
+                                .setVersion(form.number("version"))
+                                .setSpec(spec)
+                                .build())
                 .getNode();
     }
 
@@ -141,9 +140,9 @@ final class NodeActions {
         Node node = node(form);
         form.confirms(name(node));
         form.saw(node.getSpecChangedAfter());
-        control.get()
-                .nodes()
-                .remove(RemoveNodeRequest.newBuilder()
+        calls.call(
+                ControlCalls.removeNode(),
+                RemoveNodeRequest.newBuilder()
                         .setId(node.getId())
                         .setForce(form.has("force"))
                         .build());

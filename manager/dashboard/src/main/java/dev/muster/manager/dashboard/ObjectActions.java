@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Annotations;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.Ipam;
@@ -9,29 +10,38 @@ import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveVolumeRequest;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JtevolumeSizeGenerated;
 import dev.muster.manager.dashboard.view.VolumeSize;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 
-/** Actions on networks and volumes. Any thread. */
+/** Actions on networks and volumes. One request. */
 final class ObjectActions {
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    ObjectActions(Supplier<Control> control) {
-        this.control = control;
+    ObjectActions(Calls calls) {
+        this.calls = calls;
     }
 
-    Map<String, Function<Form, Outcome>> byName() {
-        return Map.of(
-                "create-network", this::createNetwork,
-                "remove-network", this::removeNetwork,
-                "volume-size", this::volumeSize,
-                "remove-volume", this::removeVolume);
+    static void addTo(Actions actions) {
+        actions.of(ObjectActions::new, "volume")
+                .add(
+                        "create-network",
+                        ControlCalls.createNetwork().rule().objectIn(Rule.Place.BODY, "name"),
+                        ObjectActions::createNetwork)
+                .add(
+                        "remove-network",
+                        ControlCalls.removeNetwork().rule().objectIn(Rule.Place.BODY, "id"),
+                        ObjectActions::removeNetwork)
+                .add(
+                        "volume-size",
+                        Rule.of(UserRole.OPERATOR, "VolumeSize", ObjectType.VOLUME),
+                        ObjectActions::volumeSize)
+                .add("remove-volume", ControlCalls.removeVolume().rule(), ObjectActions::removeVolume);
     }
 
     private Done createNetwork(Form form) {
@@ -44,26 +54,26 @@ final class ObjectActions {
         if (!subnet.isEmpty()) {
             spec.setIpam(Ipam.newBuilder().addConfigs(IpamConfig.newBuilder().setSubnet(subnet)));
         }
-        var answer = control.get()
-                .networks()
-                .create(CreateNetworkRequest.newBuilder().setSpec(spec).build());
+        var answer = calls.call(
+                ControlCalls.createNetwork(),
+                CreateNetworkRequest.newBuilder().setSpec(spec).build());
         String name = answer.getNetwork().getSpec().getAnnotations().getName();
         return new Done("The network " + name + " is there."
                 + (answer.getWarningsCount() == 0 ? "" : " Warning: " + String.join("; ", answer.getWarningsList())));
     }
 
     private Done removeNetwork(Form form) {
-        String name = control.get()
-                .networks()
-                .get(GetNetworkRequest.newBuilder().setId(form.text("id")).build())
+        String name = calls.call(
+                        ControlCalls.getNetwork(),
+                        GetNetworkRequest.newBuilder().setId(form.text("id")).build())
                 .getNetwork()
                 .getSpec()
                 .getAnnotations()
                 .getName();
         form.confirms(name);
-        control.get()
-                .networks()
-                .remove(RemoveNetworkRequest.newBuilder().setId(form.text("id")).build());
+        calls.call(
+                ControlCalls.removeNetwork(),
+                RemoveNetworkRequest.newBuilder().setId(form.text("id")).build());
         return new Done("The network " + name + " is removed.");
     }
 
@@ -72,7 +82,7 @@ final class ObjectActions {
                 .setNode(form.text("node"))
                 .addNames(form.text("volume"))
                 .setSizes(true);
-        var found = control.get().volumes().list(request.build()).getVolumesList();
+        var found = calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList();
         VolumeSize size = VolumeSize.of(form.text("volume"), form.text("host"), found);
         return new Part(Pages.write(out -> JtevolumeSizeGenerated.render(out, null, size)));
     }
@@ -80,9 +90,9 @@ final class ObjectActions {
     private Done removeVolume(Form form) {
         String name = form.text("volume");
         form.confirms(name);
-        control.get()
-                .volumes()
-                .remove(RemoveVolumeRequest.newBuilder()
+        calls.call(
+                ControlCalls.removeVolume(),
+                RemoveVolumeRequest.newBuilder()
                         .setNode(form.text("node"))
                         .setName(name)
                         .build());

@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ConfigSpec;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.GetConfigRequest;
@@ -12,29 +13,33 @@ import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.Rule;
 import java.util.Collection;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/** Actions on secrets and configs. Any thread. */
+/** Actions on secrets and configs. One request. */
 final class PayloadActions {
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    PayloadActions(Supplier<Control> control) {
-        this.control = control;
+    PayloadActions(Calls calls) {
+        this.calls = calls;
     }
 
-    Map<String, Function<Form, Outcome>> byName() {
-        return Map.of(
-                "create-secret", this::createSecret,
-                "replace-secret", this::replaceSecret,
-                "remove-secret", this::removeSecret,
-                "create-config", this::createConfig,
-                "replace-config", this::replaceConfig,
-                "remove-config", this::removeConfig);
+    static void addTo(Actions actions) {
+        actions.of(PayloadActions::new, "id")
+                .add(
+                        "create-secret",
+                        ControlCalls.createSecret().rule().objectIn(Rule.Place.BODY, "name"),
+                        PayloadActions::createSecret)
+                .add("replace-secret", ControlCalls.updateSecret().rule(), PayloadActions::replaceSecret)
+                .add("remove-secret", ControlCalls.removeSecret().rule(), PayloadActions::removeSecret)
+                .add(
+                        "create-config",
+                        ControlCalls.createConfig().rule().objectIn(Rule.Place.BODY, "name"),
+                        PayloadActions::createConfig)
+                .add("replace-config", ControlCalls.updateConfig().rule(), PayloadActions::replaceConfig)
+                .add("remove-config", ControlCalls.removeConfig().rule(), PayloadActions::removeConfig);
     }
 
     private static Annotations.Builder named(Form form) {
@@ -56,22 +61,22 @@ final class PayloadActions {
 
     private Done createSecret(Form form) {
         var spec = SecretSpec.newBuilder().setAnnotations(named(form)).setData(data(form));
-        var created = control.get()
-                .secrets()
-                .create(CreateSecretRequest.newBuilder().setSpec(spec).build())
+        var created = calls.call(
+                        ControlCalls.createSecret(),
+                        CreateSecretRequest.newBuilder().setSpec(spec).build())
                 .getSecret();
         return new Done("The secret " + created.getSpec().getAnnotations().getName() + " is there.");
     }
 
     private Done replaceSecret(Form form) {
-        var secret = control.get()
-                .secrets()
-                .get(GetSecretRequest.newBuilder().setId(form.text("id")).build())
+        var secret = calls.call(
+                        ControlCalls.getSecret(),
+                        GetSecretRequest.newBuilder().setId(form.text("id")).build())
                 .getSecret();
         form.saw(secret.getMeta().getVersion() - 1);
-        var answer = control.get()
-                .secrets()
-                .update(UpdateSecretRequest.newBuilder()
+        var answer = calls.call(
+                ControlCalls.updateSecret(),
+                UpdateSecretRequest.newBuilder()
                         .setId(secret.getId())
                         .setVersion(form.number("version"))
                         .setReplace(true)
@@ -83,37 +88,37 @@ final class PayloadActions {
     }
 
     private Done removeSecret(Form form) {
-        var secret = control.get()
-                .secrets()
-                .get(GetSecretRequest.newBuilder().setId(form.text("id")).build())
+        var secret = calls.call(
+                        ControlCalls.getSecret(),
+                        GetSecretRequest.newBuilder().setId(form.text("id")).build())
                 .getSecret();
         String name = secret.getSpec().getAnnotations().getName();
         form.confirms(name);
         form.saw(secret.getMeta().getVersion() - 1);
-        control.get()
-                .secrets()
-                .remove(RemoveSecretRequest.newBuilder().setId(secret.getId()).build());
+        calls.call(
+                ControlCalls.removeSecret(),
+                RemoveSecretRequest.newBuilder().setId(secret.getId()).build());
         return new Done("The secret " + name + " is removed.");
     }
 
     private Done createConfig(Form form) {
         var spec = ConfigSpec.newBuilder().setAnnotations(named(form)).setData(data(form));
-        var created = control.get()
-                .configs()
-                .create(CreateConfigRequest.newBuilder().setSpec(spec).build())
+        var created = calls.call(
+                        ControlCalls.createConfig(),
+                        CreateConfigRequest.newBuilder().setSpec(spec).build())
                 .getConfig();
         return new Done("The config " + created.getSpec().getAnnotations().getName() + " is there.");
     }
 
     private Done replaceConfig(Form form) {
-        var config = control.get()
-                .configs()
-                .get(GetConfigRequest.newBuilder().setId(form.text("id")).build())
+        var config = calls.call(
+                        ControlCalls.getConfig(),
+                        GetConfigRequest.newBuilder().setId(form.text("id")).build())
                 .getConfig();
         form.saw(config.getMeta().getVersion() - 1);
-        var answer = control.get()
-                .configs()
-                .update(UpdateConfigRequest.newBuilder()
+        var answer = calls.call(
+                ControlCalls.updateConfig(),
+                UpdateConfigRequest.newBuilder()
                         .setId(config.getId())
                         .setVersion(form.number("version"))
                         .setReplace(true)
@@ -125,16 +130,16 @@ final class PayloadActions {
     }
 
     private Done removeConfig(Form form) {
-        var config = control.get()
-                .configs()
-                .get(GetConfigRequest.newBuilder().setId(form.text("id")).build())
+        var config = calls.call(
+                        ControlCalls.getConfig(),
+                        GetConfigRequest.newBuilder().setId(form.text("id")).build())
                 .getConfig();
         String name = config.getSpec().getAnnotations().getName();
         form.confirms(name);
         form.saw(config.getMeta().getVersion() - 1);
-        control.get()
-                .configs()
-                .remove(RemoveConfigRequest.newBuilder().setId(config.getId()).build());
+        calls.call(
+                ControlCalls.removeConfig(),
+                RemoveConfigRequest.newBuilder().setId(config.getId()).build());
         return new Done("The config " + name + " is removed.");
     }
 }

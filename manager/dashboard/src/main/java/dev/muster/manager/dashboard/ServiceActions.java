@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.AuditSubject;
+import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.Kind;
 import dev.muster.api.PauseUpdateRequest;
@@ -10,50 +11,43 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JtevalueGenerated;
 import dev.muster.manager.dashboard.view.UpdateView;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
+import dev.muster.rpc.UserRole;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/** Actions on a service. Any thread. */
+/** Actions on a service. One request. */
 final class ServiceActions {
     private static final String STOP = "stop";
 
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    ServiceActions(Supplier<Control> control) {
-        this.control = control;
+    ServiceActions(Calls calls) {
+        this.calls = calls;
     }
 
-    Map<String, Function<Form, Outcome>> byName() {
-        return Map.of(
-                "scale",
-                this::scale,
-                "restart",
-                this::restart,
-                "rollback",
-                this::rollBack,
-                "pause",
-                this::pause,
-                "resume",
-                this::resume,
-                "change",
-                this::change,
-                "reveal",
-                this::reveal,
-                "remove-service",
-                this::remove);
+    static void addTo(Actions actions) {
+        actions.of(ServiceActions::new, "id")
+                .add("scale", ControlCalls.updateService().rule(), ServiceActions::scale)
+                .add("restart", ControlCalls.updateService().rule(), ServiceActions::restart)
+                .add("rollback", ControlCalls.updateService().rule(), ServiceActions::rollBack)
+                .add("pause", ControlCalls.pauseUpdate().rule(), ServiceActions::pause)
+                .add("resume", ControlCalls.updateService().rule(), ServiceActions::resume)
+                .add("change", ControlCalls.updateService().rule().needing(UserRole.OPERATOR), ServiceActions::change)
+                .add("reveal", Rule.of(UserRole.OPERATOR, "Reveal", ObjectType.SERVICE), ServiceActions::reveal)
+                .add("remove-service", ControlCalls.removeService().rule(), ServiceActions::remove);
     }
 
     private Service service(Form form) {
-        return control.get()
-                .services()
-                .get(GetServiceRequest.newBuilder().setId(form.text("id")).build())
+        return calls.call(
+                        ControlCalls.getService(),
+                        GetServiceRequest.newBuilder().setId(form.text("id")).build())
                 .getService();
     }
 
@@ -62,14 +56,14 @@ final class ServiceActions {
     }
 
     private Service update(Form form, ServiceSpec spec, boolean resolveImage) {
-        return control.get()
-                .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(form.text("id"))
-                        .setVersion(form.number("version"))
-                        .setSpec(spec)
-                        .setResolveImage(resolveImage)
-                        .build())
+        return calls.call(
+                        ControlCalls.updateService(),
+                        UpdateServiceRequest.newBuilder()
+                                .setId(form.text("id"))
+                                .setVersion(form.number("version"))
+                                .setSpec(spec)
+                                .setResolveImage(resolveImage)
+                                .build())
                 .getService();
     }
 
@@ -120,14 +114,14 @@ final class ServiceActions {
     /** Rolls back to the previous spec, or to the revision that the form names. */
     private Done rollBack(Form form) {
         long revision = form.has("revision") ? form.number("revision") : 0;
-        Service service = control.get()
-                .services()
-                .update(UpdateServiceRequest.newBuilder()
-                        .setId(form.text("id"))
-                        .setVersion(form.number("version"))
-                        .setRollback(true)
-                        .setToRevision(revision)
-                        .build())
+        Service service = calls.call(
+                        ControlCalls.updateService(),
+                        UpdateServiceRequest.newBuilder()
+                                .setId(form.text("id"))
+                                .setVersion(form.number("version"))
+                                .setRollback(true)
+                                .setToRevision(revision)
+                                .build())
                 .getService();
         return new Done(name(service) + " goes back to "
                 + (revision == 0 ? "what it was before." : "revision " + revision + "."));
@@ -135,9 +129,8 @@ final class ServiceActions {
 
     private Done pause(Form form) {
         form.saw(service(form).getSpecChangedAfter());
-        Service paused = control.get()
-                .services()
-                .pauseUpdate(
+        Service paused = calls.call(
+                        ControlCalls.pauseUpdate(),
                         PauseUpdateRequest.newBuilder().setId(form.text("id")).build())
                 .getService();
         return new Done(
@@ -180,7 +173,7 @@ final class ServiceActions {
                 .findFirst()
                 .orElseThrow(() -> new HttpFailure(404, name(service) + " has no variable " + form.text("variable")))
                 .substring(prefix.length());
-        control.get()
+        calls.control()
                 .audit()
                 .note(
                         "ShowValue",
@@ -196,9 +189,9 @@ final class ServiceActions {
     private Done remove(Form form) {
         Service service = service(form);
         form.confirms(name(service));
-        control.get()
-                .services()
-                .remove(RemoveServiceRequest.newBuilder().setId(service.getId()).build());
+        calls.call(
+                ControlCalls.removeService(),
+                RemoveServiceRequest.newBuilder().setId(service.getId()).build());
         return new Done(name(service) + " is removed.");
     }
 }

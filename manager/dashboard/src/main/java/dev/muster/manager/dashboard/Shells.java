@@ -9,6 +9,7 @@ import dev.muster.api.TerminalSize;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class Shells {
                 .build();
         Conversation<ExecInput, ExecOutput> conversation;
         try {
-            conversation = control.get().execs().open(order);
+            conversation = new Calls(control.get(), exchange.caller()).exec(order);
         } catch (RpcFailure failure) {
             throw new HttpFailure(failure.code().httpStatus(), failure.text());
         }

@@ -1,66 +1,67 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.RemoveUserRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
-import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JteinvitationGenerated;
+import dev.muster.manager.gate.Calls;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/** Admin actions on accounts. Any thread. */
+/** Admin actions on accounts. One request. */
 final class UserActions {
-    private final Supplier<Control> control;
+    private final Calls calls;
 
-    UserActions(Supplier<Control> control) {
-        this.control = control;
+    UserActions(Calls calls) {
+        this.calls = calls;
     }
 
-    Map<String, Function<Form, Outcome>> byName() {
-        return Map.of(
-                "add-user", this::add,
-                "invite", form -> invite(form.text("user")),
-                "user-role", this::role,
-                "sign-out", this::signOut,
-                "remove-user", this::remove);
+    static void addTo(Actions actions) {
+        actions.of(UserActions::new, "user")
+                .add("add-user", ControlCalls.createUser().rule(), UserActions::add)
+                .add("invite", ControlCalls.updateUser().rule(), (own, form) -> own.invite(form.text("user")))
+                .add("user-role", ControlCalls.updateUser().rule(), UserActions::role)
+                .add("sign-out", ControlCalls.updateUser().rule(), UserActions::signOut)
+                .add("remove-user", ControlCalls.removeUser().rule(), UserActions::remove);
     }
 
     /** Adds a user with a password, or with a link by which the user chooses one. */
     private Outcome add(Form form) {
         String name = form.text("user").strip();
         if (form.text("password").isEmpty()) {
-            control.get().invitations().create(name, form.text("role"));
+            calls.control().invitations().create(name, form.text("role"));
             return invite(name);
         }
-        User user = control.get()
-                .users()
-                .create(CreateUserRequest.newBuilder()
-                        .setName(name)
-                        .setRole(form.text("role"))
-                        .setPassword(form.text("password"))
-                        .build())
+        User user = calls.call(
+                        ControlCalls.createUser(),
+                        CreateUserRequest.newBuilder()
+                                .setName(name)
+                                .setRole(form.text("role"))
+                                .setPassword(form.text("password"))
+                                .build())
                 .getUser();
         return new Done(user.getName() + " has an account, and is " + user.getRole() + ".");
     }
 
     /** The code comes after the #, so it appears in no log. */
     private Part invite(String name) {
-        String code = control.get().invitations().make(name);
+        String code = calls.control().invitations().make(name);
         String link = "/#for=" + URLEncoder.encode(name, StandardCharsets.UTF_8) + "&invitation=" + code;
         return new Part(Pages.write(out -> JteinvitationGenerated.render(out, null, name, link)));
     }
 
     private Done role(Form form) {
         String name = form.text("user");
-        boolean shown = control.get().users().list(ListUsersRequest.getDefaultInstance()).getUsersList().stream()
-                .anyMatch(user -> user.getName().equals(name) && user.getRole().equals(form.text("was")));
+        boolean shown =
+                calls.call(ControlCalls.listUsers(), ListUsersRequest.getDefaultInstance()).getUsersList().stream()
+                        .anyMatch(user ->
+                                user.getName().equals(name) && user.getRole().equals(form.text("was")));
         if (!shown) {
             throw Form.changed();
         }
@@ -73,7 +74,7 @@ final class UserActions {
     }
 
     private void update(UpdateUserRequest.Builder request) {
-        control.get().users().update(request.build());
+        calls.call(ControlCalls.updateUser(), request.build());
     }
 
     private Done signOut(Form form) {
@@ -84,9 +85,9 @@ final class UserActions {
     private Done remove(Form form) {
         String name = form.text("user");
         form.confirms(name);
-        control.get()
-                .users()
-                .remove(RemoveUserRequest.newBuilder().setName(name).build());
+        calls.call(
+                ControlCalls.removeUser(),
+                RemoveUserRequest.newBuilder().setName(name).build());
         return new Done("The account of " + name + " is removed.");
     }
 }

@@ -49,7 +49,7 @@ class ActionsTest {
             () -> Simulation.START,
             new Random(1),
             new SecureRandom());
-    private final Router router = new Actions(() -> control, () -> {}).addTo(new Router(Gate.ofRoot()));
+    private final Router router = Actions.addTo(new Router(Gate.ofRoot()), () -> control, () -> {});
 
     @BeforeEach
     void cluster() {

@@ -12,6 +12,8 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageStore;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +78,11 @@ public final class DashboardMain {
                 () -> Freshness.Contact.led("n0"),
                 now::get);
         var router = new Router(Gate.ofRoot())
-                .add("GET", "/view/{page...}", new Pages(new PageCache(context), context)::send);
+                .add(
+                        "GET",
+                        "/view/{page...}",
+                        Rule.view(ObjectType.OBJECT),
+                        new Pages(new PageCache(context), context)::send);
         var threads = ManagementFactory.getThreadMXBean();
         for (String page : PAGES) {
             long[] nanos = new long[ROUNDS];

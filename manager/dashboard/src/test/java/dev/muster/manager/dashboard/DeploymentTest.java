@@ -7,16 +7,17 @@ import dev.muster.api.Actor;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
+import dev.muster.http.HttpCaller;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PlanView;
 import dev.muster.manager.dashboard.view.StackView;
+import dev.muster.manager.gate.Calls;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.usage.UsageView;
 import dev.muster.manager.write.CurrentActor;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +27,7 @@ class DeploymentTest {
     private static final Actor BOB = Actor.newBuilder().setName("bob").build();
 
     private final Managers cluster = new Managers();
-    private final Deployment deployment = new Deployment(() -> cluster.control);
+    private final Deployment deployment = new Deployment(new Calls(cluster.control, HttpCaller.ROOT));
     private final Map<String, String> fields = new HashMap<>(
             Map.of(
                     "stack",
@@ -83,10 +84,8 @@ class DeploymentTest {
                         .fields());
         shown.put("name", "shop");
         addService();
-        var actions = new StackActions(() -> cluster.control).byName();
-        assertThatThrownBy(() ->
-                        Objects.requireNonNull(actions.get("remove-stack")).apply(new Form(shown)))
-                .hasMessageContaining("has changed since");
+        var actions = new StackActions(new Calls(cluster.control, HttpCaller.ROOT));
+        assertThatThrownBy(() -> actions.remove(new Form(shown))).hasMessageContaining("has changed since");
     }
 
     @Test

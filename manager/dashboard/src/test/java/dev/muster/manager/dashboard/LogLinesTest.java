@@ -13,6 +13,7 @@ import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogOrder;
+import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
@@ -116,7 +117,7 @@ class LogLinesTest {
 
     private String ask(String address) throws IOException {
         var exchange = new AskedExchange("GET", "/lines?node=node1&" + address, Map.of(), "");
-        lines.send(exchange);
+        lines.send(exchange.by(HttpCaller.ROOT));
         assertThat(exchange.status()).isEqualTo(200);
         return exchange.answer();
     }

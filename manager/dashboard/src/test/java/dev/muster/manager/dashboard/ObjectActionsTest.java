@@ -32,6 +32,8 @@ import dev.muster.manager.usage.UsageStore;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
 import dev.muster.rpc.Conversation;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -74,9 +76,8 @@ class ObjectActionsTest {
             () -> Freshness.Contact.led("node1"),
             () -> Simulation.START);
     private final PageCache cache = new PageCache(context);
-    private final Router router = new Actions(() -> control, cache::forget)
-            .addTo(new Router(Gate.ofRoot()))
-            .add("GET", "/view/{page...}", new Pages(cache, context)::send);
+    private final Router router = Actions.addTo(new Router(Gate.ofRoot()), () -> control, cache::forget)
+            .add("GET", "/view/{page...}", Rule.view(ObjectType.OBJECT), new Pages(cache, context)::send);
 
     /** A node that does whatever it is told. */
     private static final class Answered implements Conversation<ExecInput, ExecOutput> {

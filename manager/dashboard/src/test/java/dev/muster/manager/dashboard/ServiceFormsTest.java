@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.AuditEntry;
@@ -9,11 +10,16 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.Router;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PlanView.Field;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.Timeline;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
 import dev.muster.manager.usage.UsageView;
+import dev.muster.rpc.UserRole;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +104,26 @@ class ServiceFormsTest {
     void scalingChangesOnlyTheNumberOfTasks() {
         post("scale", Map.of("replicas", "2", "image", "other", "more", "A=1", "memory", "64M"));
         spec.getReplicatedBuilder().setReplicas(2);
+        assertThat(db().getSpec()).isEqualTo(spec.build());
+    }
+
+    @Test
+    void aRespondersFormsKeepTheValuesThatAreHiddenFromThem() {
+        post("change", Map.of("more", "PASSWORD=swordfish"));
+        var gate = new Gate(_ -> new HttpCaller("ann", UserRole.RESPONDER, "192.0.2.1"));
+        var router = Actions.addTo(new Router(gate), () -> cluster.control, () -> {});
+        for (String action : List.of("scale", "restart", "resume")) {
+            var fields = new TreeMap<>(view().fields());
+            fields.put("replicas", "3");
+            var exchange = new AskedExchange(
+                    "POST",
+                    "/do/" + action,
+                    Map.of(),
+                    new JsonMapper().valueToTree(fields).toString());
+            assertThatCode(() -> router.handle(exchange)).as(action).doesNotThrowAnyException();
+        }
+        spec.getReplicatedBuilder().setReplicas(3);
+        spec.getTaskBuilder().setForceUpdate(1).getContainerBuilder().addEnv("PASSWORD=swordfish");
         assertThat(db().getSpec()).isEqualTo(spec.build());
     }
 

@@ -1,8 +1,7 @@
-package dev.muster.docker.cluster;
+package dev.muster.manager.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.GetClusterResponse;
@@ -14,8 +13,9 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
 import dev.muster.http.HttpCaller;
-import dev.muster.manager.gate.Visible;
 import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,6 +30,12 @@ class VisibleTest {
         return TaskSpec.newBuilder()
                 .setContainer(ContainerSpec.newBuilder().setImage("web").addAllEnv(List.of(env)))
                 .build();
+    }
+
+    private static String shownJson(String json) throws IOException {
+        var exchange = new AskedExchange();
+        Visible.to(VIEWER, exchange).respond(200, "application/json", json.getBytes(StandardCharsets.UTF_8));
+        return exchange.answer();
     }
 
     @Test
@@ -57,11 +63,11 @@ class VisibleTest {
     }
 
     @Test
-    void dockersClientsSeeNoMore() throws JsonProcessingException {
+    void dockersClientsSeeNoMore() throws IOException {
         var json = "[{\"Spec\":{\"Env\":[\"WORD=%s\"],\"Labels\":{\"a\":\"b\"}}}]";
         var mapper = new ObjectMapper();
 
-        assertThat(Visible.to(VIEWER, mapper.readTree(json.formatted("swordfish"))))
+        assertThat(mapper.readTree(shownJson(json.formatted("swordfish"))))
                 .isEqualTo(mapper.readTree(json.formatted("(hidden)")));
     }
 
@@ -86,7 +92,7 @@ class VisibleTest {
             //u:swordfish@nas/share              | //u:(hidden)@nas/share
             addr=nas,bypass=1                    | addr=nas,bypass=1
             """)
-    void viewersSeeNoPasswordsInMountOptions(String options, String shown) throws JsonProcessingException {
+    void viewersSeeNoPasswordsInMountOptions(String options, String shown) throws IOException {
         assertThat(Visible.to(VIEWER, mounting(options))).isEqualTo(mounting(shown));
         assertThat(Visible.to(OPERATOR, mounting(options))).isEqualTo(mounting(options));
 
@@ -95,7 +101,7 @@ class VisibleTest {
 
         var json = "{\"Mounts\":[{\"VolumeOptions\":{\"DriverConfig\":{\"Options\":{\"o\":\"%s\"}}}}]}";
         var mapper = new ObjectMapper();
-        assertThat(Visible.to(VIEWER, mapper.readTree(json.formatted(options))))
+        assertThat(mapper.readTree(shownJson(json.formatted(options))))
                 .isEqualTo(mapper.readTree(json.formatted(shown)));
     }
 

@@ -1,0 +1,127 @@
+package dev.muster.manager.gate;
+
+import com.google.protobuf.Message;
+import dev.muster.api.ControlCalls;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOrder;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.ServiceLogsRequest;
+import dev.muster.api.ServiceLogsResponse;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.Route;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.rpc.Call;
+import dev.muster.rpc.Conversation;
+import dev.muster.rpc.Responses;
+import dev.muster.rpc.RpcCode;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/**
+ * The {@link ControlCalls} of one caller. The command's routes, Docker's API and the dashboard all make them here: each
+ * is checked against its rule, and its answer has only what the caller may see. Blocks; a call that is refused or fails
+ * throws {@link ControlFailure}.
+ *
+ * @param control for the few operations that are no call, such as invitations
+ */
+public record Calls(Control control, HttpCaller caller) {
+    private record Method(Call<? extends Message, ? extends Message> call, BiFunction<Calls, Message, Message> run) {}
+
+    private static final Map<String, Method> METHODS = new HashMap<>();
+
+    static {
+        on(ControlCalls.getCluster(), (control, q) -> control.clusters().get(q));
+        on(ControlCalls.updateCluster(), (control, q) -> control.clusters().update(q));
+        on(ControlCalls.getUnlockKey(), (control, q) -> control.clusters().unlockKey(q));
+        on(ControlCalls.getNode(), (control, q) -> control.nodes().get(q));
+        on(ControlCalls.listNodes(), (control, q) -> control.nodes().list(q));
+        on(ControlCalls.updateNode(), (control, q) -> control.nodes().update(q));
+        on(ControlCalls.removeNode(), (control, q) -> control.nodes().remove(q));
+        on(ControlCalls.createService(), (control, q) -> control.services().create(q));
+        on(ControlCalls.getService(), (control, q) -> control.services().get(q));
+        on(ControlCalls.listServices(), (control, q) -> control.services().list(q));
+        on(ControlCalls.pauseUpdate(), (control, q) -> control.services().pauseUpdate(q));
+        on(ControlCalls.removeService(), (control, q) -> control.services().remove(q));
+        on(ControlCalls.getTask(), (control, q) -> control.tasks().get(q));
+        on(ControlCalls.listTasks(), (control, q) -> control.tasks().list(q));
+        on(ControlCalls.createSecret(), (control, q) -> control.secrets().create(q));
+        on(ControlCalls.getSecret(), (control, q) -> control.secrets().get(q));
+        on(ControlCalls.listSecrets(), (control, q) -> control.secrets().list(q));
+        on(ControlCalls.updateSecret(), (control, q) -> control.secrets().update(q));
+        on(ControlCalls.removeSecret(), (control, q) -> control.secrets().remove(q));
+        on(ControlCalls.createConfig(), (control, q) -> control.configs().create(q));
+        on(ControlCalls.getConfig(), (control, q) -> control.configs().get(q));
+        on(ControlCalls.listConfigs(), (control, q) -> control.configs().list(q));
+        on(ControlCalls.updateConfig(), (control, q) -> control.configs().update(q));
+        on(ControlCalls.removeConfig(), (control, q) -> control.configs().remove(q));
+        on(ControlCalls.createNetwork(), (control, q) -> control.networks().create(q));
+        on(ControlCalls.removeNetwork(), (control, q) -> control.networks().remove(q));
+        on(ControlCalls.listVolumes(), (control, q) -> control.volumes().list(q));
+        on(ControlCalls.removeVolume(), (control, q) -> control.volumes().remove(q));
+        on(ControlCalls.applyStack(), (control, q) -> control.stacks().apply(q));
+        on(ControlCalls.removeStack(), (control, q) -> control.stacks().remove(q));
+        on(ControlCalls.createClient(), (control, q) -> control.clients().create(q));
+        on(ControlCalls.listClients(), (control, q) -> control.clients().list(q));
+        on(ControlCalls.removeClient(), (control, q) -> control.clients().remove(q));
+        on(ControlCalls.listAudit(), (control, q) -> control.audit().list(q));
+        on(ControlCalls.createUser(), (control, q) -> control.users().create(q));
+        on(ControlCalls.listUsers(), (control, q) -> control.users().list(q));
+        on(ControlCalls.updateUser(), (control, q) -> control.users().update(q));
+        on(ControlCalls.removeUser(), (control, q) -> control.users().remove(q));
+        onBehalf(
+                ControlCalls.updateService(),
+                (calls, q) -> calls.control.services().update(ResponderUpdate.allowed(calls.caller, calls.control, q)));
+        onBehalf(
+                ControlCalls.serviceHistory(),
+                (calls, q) -> calls.control.services().history(Visible.asked(calls.caller, q)));
+        on(ControlCalls.listNetworks(), (control, q) -> control.networks().list(q));
+        on(ControlCalls.getNetwork(), (control, q) -> control.networks().get(q));
+    }
+
+    private static <Q extends Message, R extends Message> void on(Call<Q, R> call, BiFunction<Control, Q, R> method) {
+        onBehalf(call, (calls, request) -> method.apply(calls.control, request));
+    }
+
+    @SuppressWarnings("unchecked") // A method is found by its call, and gets only requests of that call.
+    private static <Q extends Message, R extends Message> void onBehalf(
+            Call<Q, R> call, BiFunction<Calls, Q, R> method) {
+        METHODS.put(call.name(), new Method(call, (calls, request) -> method.apply(calls, (Q) request)));
+    }
+
+    /** The calls that have one answer. */
+    static List<Call<? extends Message, ? extends Message>> unary() {
+        return METHODS.values().stream()
+                .<Call<? extends Message, ? extends Message>>map(Method::call)
+                .toList();
+    }
+
+    @SuppressWarnings("unchecked") // As above.
+    public <Q extends Message, R extends Message> R call(Call<Q, R> call, Q request) {
+        check(call);
+        Method method = METHODS.get(call.name());
+        if (method == null) {
+            throw new IllegalArgumentException(call.name() + " has no method");
+        }
+        return (R) Visible.to(caller, method.run.apply(this, request));
+    }
+
+    public void logs(ServiceLogsRequest request, Responses<ServiceLogsResponse> responses) throws IOException {
+        check(ControlCalls.serviceLogs());
+        control.logs().read(request, responses);
+    }
+
+    public Conversation<ExecInput, ExecOutput> exec(ExecOrder order) {
+        check(ControlCalls.exec());
+        return control.execs().open(order);
+    }
+
+    private void check(Call<?, ?> call) {
+        Gate.refusal(Route.of(call), caller).ifPresent(reason -> {
+            throw new ControlFailure(RpcCode.PERMISSION_DENIED, reason);
+        });
+    }
+}

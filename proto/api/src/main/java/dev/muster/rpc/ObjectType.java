@@ -1,0 +1,26 @@
+package dev.muster.rpc;
+
+import java.util.Locale;
+
+/** The type of the object that a call acts on. */
+public enum ObjectType {
+    SERVICE,
+    TASK,
+    NODE,
+    SECRET,
+    CONFIG,
+    NETWORK,
+    VOLUME,
+    IMAGE,
+    CONTAINER,
+    STACK,
+    CLIENT,
+    USER,
+    /** The cluster, the host, or anything else that has no name. */
+    OBJECT;
+
+    /** As the audit log writes it: {@code service}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
