@@ -53,6 +53,13 @@ public final class Background implements AutoCloseable {
 
     /** Waits until the command ends by itself; fails on a timeout or a non-zero exit code. */
     public void ends(Duration bound) {
+        if (awaitExit(bound) != 0) {
+            throw new Run(command, process.exitValue(), out(), "").failure("");
+        }
+    }
+
+    /** Waits until the command ends by itself, and returns its exit code; fails on a timeout. */
+    public int awaitExit(Duration bound) {
         try {
             if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new AssertionError(Eventually.TIME_LIMIT + String.join(" ", command) + " did not end within "
@@ -62,9 +69,7 @@ public final class Background implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for " + command, e);
         }
-        if (process.exitValue() != 0) {
-            throw new Run(command, process.exitValue(), out(), "").failure("");
-        }
+        return process.exitValue();
     }
 
     @Override

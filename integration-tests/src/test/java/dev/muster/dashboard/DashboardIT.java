@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /**
  * An operator outside of the cluster opens the link that a manager prints. Screenshots of all pages are saved in
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.Test;
 @Order(130)
 class DashboardIT {
     private final TestCluster cluster;
+
+    /** Of the last step that ran the browser. The step after it reports each of its tests. */
+    private BrowserReport report = new BrowserReport(1, "the browser has not run");
 
     DashboardIT(TestCluster cluster) {
         this.cluster = cluster;
@@ -47,11 +52,21 @@ class DashboardIT {
         containersDoNotReachIt();
 
         try (Background browser = cluster.outsideInBackground("env DASHBOARD_LINK='" + link + "' PICTURES="
-                + tests.resolve("target/dashboard") + " node --test --test-reporter=spec "
+                + tests.resolve("target/dashboard") + " node --test --test-reporter=tap "
                 + tests.resolve("src/test/javascript/dashboard.test.js"))) {
-            browser.ends(Duration.ofMinutes(10));
-            assertThat(browser.out()).contains("pass 27");
+            report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(10)), browser.out());
         }
+    }
+
+    @TestFactory
+    @Order(2)
+    List<DynamicTest> browserTestsOfThePages() {
+        return report.tests();
+    }
+
+    @Test
+    @Order(3)
+    void whatTheOperatorMadeCanBeRemoved() {
         cluster.type(1, """
             muster service rm web slow book lost crash shop_cart &&
             muster user rm ann eve && muster config rm app.conf
@@ -79,7 +94,7 @@ class DashboardIT {
 
     /** The page of host 1 is open meanwhile; the leader is another one. */
     @Test
-    @Order(2)
+    @Order(4)
     void thePageShowsThatManagersHaveFailed() throws IOException {
         cluster.type(1, "muster service create --quiet --name web busybox sleep 1h")
                 .ok();
@@ -92,7 +107,7 @@ class DashboardIT {
         Files.deleteIfExists(steps);
         Files.createFile(steps);
         try (Background browser = cluster.outsideInBackground("env DASHBOARD_LINK='" + link + "' STEPS=" + steps
-                + " node --test " + tests.resolve("src/test/javascript/managers.test.js"))) {
+                + " node --test --test-reporter=tap " + tests.resolve("src/test/javascript/managers.test.js"))) {
             after(steps, "kill the leader", browser);
             cluster.host("kill", leader);
             after(steps, "kill the other one", browser);
@@ -104,16 +119,22 @@ class DashboardIT {
             cluster.host("kill", here);
             after(steps, "start this one", browser);
             cluster.host("start", here);
-            browser.ends(Duration.ofMinutes(3));
+            report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(3)), browser.out());
         }
-        Eventually.within(
-                Duration.ofMinutes(1),
-                () -> cluster.type(here, "muster service rm web").ok());
+    }
+
+    @TestFactory
+    @Order(5)
+    List<DynamicTest> browserTestsOfFailedManagers() {
+        return report.tests();
     }
 
     @Test
-    @Order(3)
+    @Order(6)
     void aTokenReadsMetricsAndNothingElse() throws IOException {
+        Eventually.within(
+                Duration.ofMinutes(1),
+                () -> cluster.type(1, "muster service rm web").ok());
         var swarm = new SwarmView(cluster);
         new Transcript(cluster, swarm.leader(1), "muster").play("metrics-token");
     }
