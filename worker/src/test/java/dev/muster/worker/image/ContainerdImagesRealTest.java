@@ -67,6 +67,13 @@ class ContainerdImagesRealTest {
         return image.write("layout");
     }
 
+    /** Settings without a first attempt by TLS: a scripted registry does not answer one, and it would time out. */
+    private static Path plainHttp(ScriptedRegistry scripted) throws IOException {
+        Path own = Files.createDirectories(temporary.resolve("plain-hosts").resolve(scripted.host()));
+        Files.writeString(own.resolve("hosts.toml"), "server = \"http://" + scripted.host() + "\"");
+        return own.getParent();
+    }
+
     private static List<String> phases(List<String> into, Phase... wanted) {
         List<String> names = List.of(wanted).stream().map(Phase::name).toList();
         return into.stream().filter(names::contains).toList();
@@ -205,7 +212,7 @@ class ContainerdImagesRealTest {
         Path work = Files.createDirectories(temporary.resolve("work-silent"));
         Path layout = TestImage.busybox(work).writeSilentIndex("silent");
         try (ScriptedRegistry own = new ScriptedRegistry();
-                ContainerdImages other = containerd.images(temporary.resolve("nothing"))) {
+                ContainerdImages other = containerd.images(plainHttp(own))) {
             for (String hex : Objects.requireNonNull(
                     layout.resolve("blobs/sha256").toFile().list())) {
                 byte[] bytes = blob(layout, "sha256:" + hex);
@@ -227,9 +234,7 @@ class ContainerdImagesRealTest {
     void takesABrokenDownloadUpWhereItBroke() throws Exception {
         Path layout = layout("broken");
         try (ScriptedRegistry flaky = new ScriptedRegistry()) {
-            Path hosts = Files.createDirectories(temporary.resolve("flaky-hosts"));
-            Path own = Files.createDirectories(hosts.resolve(flaky.host()));
-            Files.writeString(own.resolve("hosts.toml"), "server = \"http://" + flaky.host() + "\"");
+            Path hosts = plainHttp(flaky);
             byte[] manifest = blob(layout, TestImage.digest(layout));
             for (String reference : List.of("1", TestImage.digest(layout))) {
                 flaky.on(
