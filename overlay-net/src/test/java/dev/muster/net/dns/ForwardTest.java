@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which of several servers' answers is used. */
+@Tag("kernel")
 final class ForwardTest {
     private static final String NAME = "example.known";
 

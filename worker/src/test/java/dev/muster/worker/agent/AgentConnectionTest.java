@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which managers the agent talks to and trusts, on real TLS connections. */
-@Tag("slow")
+@Tag("kernel")
 class AgentConnectionTest {
     @TempDir
     Path directory;

@@ -28,12 +28,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exec commands that a manager sends to a node, from the notification to their end. */
 @Timeout(30)
+@Tag("kernel")
 class AgentExecTest {
     @TempDir
     Path directory;

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent that connects to a new leader reports which network tables it has, and is not sent them again. */
+@Tag("kernel")
 class ReturningAgentTest {
     private static final AssignmentChange NINE = endpoint("net1", "t9", true);
 

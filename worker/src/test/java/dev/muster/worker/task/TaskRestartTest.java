@@ -15,10 +15,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a new process takes over the tasks that an earlier process left. */
+@Tag("kernel")
 class TaskRestartTest {
     private static final String CONTAINER_1 = TaskNames.containerId(id(1));
 

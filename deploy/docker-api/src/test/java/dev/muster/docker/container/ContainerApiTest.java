@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two replicas of service web run, over HTTP and with a fake runtime. */
 @Timeout(60)
+@Tag("kernel")
 class ContainerApiTest {
     private static final String FIRST = TaskNames.containerId(TaskLab.id(1));
     private static final String NAME = "web.1." + TaskLab.id(1);

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests on an image of two layers, as a snapshotter provides it. Needs root for mounting. */
+@Tag("kernel")
 class RootFilesTest {
     @TempDir
     Path temporary;
