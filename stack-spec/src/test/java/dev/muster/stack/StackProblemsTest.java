@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +162,7 @@ class StackProblemsTest {
     }
 
     @Test
+    @Tag("slow")
     void aServiceHasNoMorePortsThanThereAre() {
         String ports = IntStream.range(0, 4)
                 .mapToObj(i -> "\"1-6553" + i + ":1-6553" + i + "\"")
