@@ -62,8 +62,8 @@
 
         <!-- The build scripts give the abbreviated commit as -Dmuster.commit. -->
         <muster.commit>unknown</muster.commit>
-        <!-- JVM flags of every test and of the daemon: Netty and Ratis load native code and use off-heap memory. -->
-        <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes=</jvm.flags>
+        <!-- The tags of the tests that `mvn verify` leaves out; the profile "all" includes them. -->
+        <excludedGroups>kernel,slow,cluster</excludedGroups>
     </properties>
 
     <dependencyManagement>
@@ -381,16 +381,6 @@
                     <version>3.22.0</version>
                 </plugin>
                 <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-failsafe-plugin</artifactId>
-                    <version>3.6.0</version>
-                    <configuration>
-                        <argLine>${jvm.flags}</argLine>
-                        <failIfNoTests>false</failIfNoTests>
-                        <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-                    </configuration>
-                </plugin>
-                <plugin>
                     <!-- Generates the messages and gRPC stubs from src/main/proto.
                          The last line of releases that runs on Maven 3.8: 4.x and 5.x ask for 3.9.6. -->
                     <groupId>io.github.ascopes</groupId>
@@ -495,10 +485,14 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>3.6.0</version>
                 <configuration>
-                    <argLine>${jvm.flags}</argLine>
+                    <!-- As in deploy/lib/test/junit.sh. Netty and Ratis load native code and use off-heap memory. A module's
+                         tests are over before the C2 compiler or a parallel collector would pay off. -->
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
                     <includes>
                         <include>**/*Test.java</include>
+                        <include>**/*IT.java</include>
                     </includes>
+                    <redirectTestOutputToFile>true</redirectTestOutputToFile>
                     <failIfNoTests>false</failIfNoTests>
                     <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                     <trimStackTrace>false</trimStackTrace>
@@ -537,4 +531,19 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- `mvn verify -Pall` runs the tests of all tags. A class that is named with -Dtest runs whatever its tags are. -->
+            <id>all</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups />
+            </properties>
+        </profile>
+    </profiles>
 </project>
