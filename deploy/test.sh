@@ -1,6 +1,7 @@
 #!/bin/bash
 # Sets everything up, then runs all tests: scripts, unit tests, real clusters, the quickstart.
-#   test.sh              everything; prints at the end what was skipped and why, and "N passed, N failed, N skipped"
+#   test.sh               prints at the end the slowest classes, what was skipped and why, and "N passed, N failed, N skipped"
+#   test.sh --all         also other versions of containerd, and the tests that let real minutes pass (tag "long")
 #   test.sh --no-cluster  without the tests that start clusters (counted as skipped)
 
 set -euo pipefail
@@ -14,83 +15,106 @@ for part in say jdk cgroups build test/{tally,jobs,junit,lint,hosts,package}; do
     . "$deploy/lib/$part.sh"
 done
 
-build_and_format() {
-    build_tests verify
-    pass
-}
+all='' clusters=yes
+for argument in "$@"; do
+    case $argument in
+    --all) all=yes ;;
+    --no-cluster) clusters='' ;;
+    *) die "unknown argument '$argument'; usage: test.sh [--all] [--no-cluster]" ;;
+    esac
+done
 
 build_images() { "$tree/integration-tests/images/build.sh"; }
 
-test_manager() { junit manager manager/core '.*Test'; }
+# The tests that `mvn verify` leaves out, as tag expressions.
+long='!long'
+if [ -n "$all" ]; then long='(any()|none())'; fi
+tagged="(kernel|slow)&!cluster&$long"
+on_cluster="cluster&$long"
 
-test_overlay() { junit overlay-net overlay-net '.*Test'; }
+of_simulation='manager[.]simulation[.].*'
+test_manager() { junit manager manager/core "$tagged" "(?!$of_simulation).*"; }
+test_worker() { junit worker worker "$tagged" '.*'; }
+test_overlay() { junit overlay-net overlay-net "$tagged" '.*'; }
 
 test_other_modules() {
     local module
-    for module in proto/api proto/transport stack-spec manager/dashboard deploy/docker-api deploy/cli deploy/node integration-tests; do
-        junit "${module##*/}" "$module" '.*Test'
+    for module in $(modules | grep -vxE 'manager/core|worker|overlay-net'); do
+        junit_if_any "${module//\//-}" "$module" "$tagged" '.*'
     done
+}
+
+# On one processor, because the cluster beside it needs the other.
+test_simulation() {
+    export JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=1
+    junit simulation manager/core "$tagged" "$of_simulation"
+}
+
+# Checks that sim.sh works, with other seeds than those of the tests.
+test_sim_script() {
+    export JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=1
+    if "$deploy/sim.sh" --seeds 10 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 10 --from 10001"; fi
 }
 
 # with_runtimes RELEASE TEST: images and containers once more, with the containerd, runc and crun of another Debian release.
 with_runtimes() {
     local programs
     if programs=$("$deploy/runtimes.sh" "$1"); then
-        PATH=$programs:$PATH junit "$1" worker ".*[.](ContainerdImagesRealTest|$2)"
+        PATH=$programs:$PATH junit "$1" worker kernel ".*[.](ContainerdImagesRealTest|$2)"
     else
         skip "containerd, runc and crun of $1" "could not be fetched, see above"
     fi
 }
 
-test_worker() {
-    junit worker worker '.*Test'
+test_other_runtimes() {
     with_runtimes trixie CrunRealTest
     with_runtimes sid RuncRealTest
 }
 
-# The unit tests run the first 200 seeds; this checks that sim.sh works, with other seeds.
-test_simulation() {
-    if "$deploy/sim.sh" --seeds 10 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 10 --from 10001"; fi
+# The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
+of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|Ssh).*'
+of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*|(keys|recovery)[.].*'
+of_packages='(guide|dashboard|trust|faults|life)[.].*'
+cluster_clients() { junit clients integration-tests "$on_cluster" "$of_clients"; }
+cluster_managers() { junit managers integration-tests "$on_cluster" "$of_managers"; }
+cluster_guide() { junit guide integration-tests "$on_cluster" 'guide[.].*'; }
+cluster_dashboard() { junit browser integration-tests "$on_cluster" 'dashboard[.].*'; }
+cluster_trust() { junit trust integration-tests "$on_cluster" 'trust[.].*'; }
+cluster_faults() { junit faults integration-tests "$on_cluster" 'faults[.].*'; }
+cluster_life() { junit life integration-tests "$on_cluster" 'life[.].*'; }
+cluster_others() {
+    local module
+    junit others integration-tests "$on_cluster" "(?!($of_clients|$of_managers|$of_packages)$).*"
+    for module in $(modules | grep -vx integration-tests); do
+        if grep -rqF '@Tag("cluster")' "$tree/$module/src/test"; then junit "clusters-${module//\//-}" "$module" "$on_cluster" '.*'; fi
+    done
 }
 
-# The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
-of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*IT|clients[.](?!Containers|NodeSettings|Ssh).*IT'
-of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*IT|(keys|recovery)[.].*IT'
-of_guide='guide[.].*IT'
-of_dashboard='dashboard[.].*IT'
-of_life='life[.].*IT'
-cluster_clients() { junit clients integration-tests "$of_clients"; }
-cluster_managers() { junit managers integration-tests "$of_managers"; }
-cluster_guide() { junit guide integration-tests "$of_guide"; }
-cluster_dashboard() { junit browser integration-tests "$of_dashboard"; }
-cluster_life() { junit life integration-tests "$of_life"; }
-cluster_others() { junit others integration-tests "(?!$of_clients|$of_managers|$of_guide|$of_dashboard|$of_life).*IT"; }
-
+# In each list the longest job comes first, so that the lanes end together.
 linters="test_scripts test_other_languages test_monitoring test_jdk test_repetition"
-units="test_manager test_worker test_overlay test_other_modules test_simulation"
-on_clusters="cluster_clients cluster_managers cluster_others cluster_guide cluster_dashboard"
+computing="test_simulation test_package_build test_sim_script"
+units="test_manager test_worker test_overlay ${all:+test_other_runtimes} test_other_modules"
+on_clusters="cluster_managers cluster_clients cluster_guide cluster_dashboard cluster_others cluster_trust cluster_faults test_package"
 
-case "${1:-}" in
-"") clusters=yes ;;
---no-cluster) clusters='' ;;
-*) die "unknown argument '$1'; usage: test.sh [--no-cluster]" ;;
-esac
 need_root
 "$deploy/host-setup.sh" --tests
 find_jdk
 start_tally
-side_by_side build_and_format "$linters ${clusters:+build_images test_hosts}"
+side_by_side build_and_verify "$linters ${clusters:+build_images test_hosts}"
 if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
 elif [ -n "$clusters" ]; then
-    side_by_side "$on_clusters test_package $units" "$on_clusters test_package $units" "$units"
-    # Alone, because a node that misses its heartbeats on a busy machine rightly loses its tasks.
-    job cluster_life
+    # A node that misses its heartbeats on a busy machine rightly loses its tasks. So only one job runs beside the cluster's
+    # life, and it uses one processor.
+    side_by_side "cluster_life $computing" "$computing"
+    side_by_side "$on_clusters $units" "$on_clusters $units" "$units"
     job late_classes_alone
     job test_quickstart
 else
-    side_by_side "$units" "$units"
+    side_by_side "$units" "test_simulation test_sim_script $units"
     job late_classes_alone
     skip "real clusters, package, quickstart.sh" "--no-cluster was given"
 fi
+if [ -z "$all" ]; then skip "other versions of containerd, and tests with the tag long" "--all was not given"; fi
+slowest_classes >"$results/slowest"
 print_tally

@@ -31,11 +31,13 @@ build_muster() {
     build_with package -Dmaven.test.skip=true
 }
 
-# build_tests PHASE: also compiles tests and benchmarks; "verify" checks the format too. Each module's target/test.classpath then
-# names what its tests need.
+# With these arguments, each module's target/test.classpath names what its tests need.
+write_classpaths=(dependency:build-classpath -Dmdep.outputFile=target/test.classpath)
+
+# build_tests PHASE: also compiles tests and benchmarks, but runs none.
 build_tests() {
     step "build: Maven, with the tests' classes"
-    build_with "$1" dependency:build-classpath -DskipTests -Dmdep.outputFile=target/test.classpath
+    build_with "$1" -DskipTests "${write_classpaths[@]}"
 }
 
 # build_with MAVEN-ARGUMENTS…
@@ -49,7 +51,8 @@ build_with() {
     commit=$(git -C "$tree" rev-parse --short HEAD 2>/dev/null || printf unknown)
     # The same commit gives the same jars, whenever it is built.
     time=$(commit_time)
-    (cd "$tree" && mvn -B -q -T 2 "$@" -Dmuster.commit="$commit" \
+    # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.
+    (cd "$tree" && env --default-signal=INT,QUIT timeout --foreground 60m mvn -B -q -T 2 "$@" -Dmuster.commit="$commit" \
         -Dproject.build.outputTimestamp="$(date -u -d "@$time" +%FT%TZ)" >&2) || {
         rm -f "$started"
         die "the build failed, see above"

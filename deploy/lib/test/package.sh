@@ -1,8 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # Tests of the Debian package and of the archive. Needs $deploy; sourced after tally.sh.
 
-test_package() {
-    local dist=$deploy/dist/target root
+dist=$deploy/dist/target
+
+test_package_build() {
     step "dist/build.sh, twice"
     rm -rf "$dist"
     if "$deploy/dist/build.sh" && (cd "$dist" && sha256sum muster*.deb muster*.tar.gz >sums); then pass; else fail "dist/build.sh"; fi
@@ -12,12 +13,17 @@ test_package() {
     else
         fail "dist/build.sh makes other bytes the second time"
     fi
+    step "lintian"
+    if lintian --fail-on error "$dist"/muster*.deb >&2; then pass; else fail "lintian"; fi
+}
+
+# Uses what test_package_build has made.
+test_package() {
+    local root
     step "install.sh of the archive"
     if installs "$dist"/muster-*.tar.gz; then pass; else fail "install.sh"; fi
     step "the package on a host that had the archive"
     if unshare --mount "$deploy/lib/dpkg-proof.sh" "$dist"/muster_*.deb "$dist"/muster-docker_*.deb; then pass; else fail "dpkg-proof.sh"; fi
-    step "lintian"
-    if lintian --fail-on error "$dist"/muster*.deb >&2; then pass; else fail "lintian"; fi
     step "the guide's stack on hosts that have the package, and no JDK"
     root=$(mktemp -d /tmp/muster-package.XXXX)
     dpkg-deb -x "$dist"/muster_*.deb "$root"

@@ -28,6 +28,7 @@ list() {
 # Fails if a test has failed.
 print_tally() {
     list times "seconds of each job"
+    list slowest "seconds of the ten slowest classes"
     list skipped skipped
     list repeated "REPEATED (ran into a time limit beside other jobs, and ran again alone)"
     list failed FAILED
