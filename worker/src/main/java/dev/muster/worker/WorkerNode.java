@@ -108,10 +108,11 @@ public final class WorkerNode implements AutoCloseable {
                 parts.forStandalones(config, () -> agent.needNetwork()),
                 name -> userImages().handle(name),
                 sources.secureRandom());
-        this.containers = new Containers(services, this::roster, Optional.of(standalones));
+        this.containers = new Containers(services, this::controllers, Optional.of(standalones));
         this.containerApi = api.apply(containers);
         this.agent = newAgent();
-        this.housekeeping = ImageHousekeeping.start(images, containers, () -> roster().tasks());
+        this.housekeeping =
+                ImageHousekeeping.start(images, containers, () -> controllers().tasks());
         this.userImages = images.byHand(config.dataDir().resolve("uploads"), housekeeping::inUse);
     }
 
@@ -241,7 +242,7 @@ public final class WorkerNode implements AutoCloseable {
         return agent.managers();
     }
 
-    public synchronized TaskControllers roster() {
+    public synchronized TaskControllers controllers() {
         return agent.roster();
     }
 

@@ -93,7 +93,7 @@ class WorkerNodeRealTest {
     }
 
     private TaskStatus status(int task) {
-        return worker.roster().status(TaskLab.id(task)).orElse(TaskStatus.getDefaultInstance());
+        return worker.controllers().status(TaskLab.id(task)).orElse(TaskStatus.getDefaultInstance());
     }
 
     private void awaitState(int task, TaskState state) {
@@ -227,7 +227,7 @@ class WorkerNodeRealTest {
         var third = demo.web(3, TASK_RUNNING);
         assign(AssignmentsMessage.Type.COMPLETE, demo.stack(failed, third));
         awaitState(3, TASK_RUNNING);
-        await("task 2 erased", () -> !worker.roster().ids().contains(TaskLab.id(2)));
+        await("task 2 erased", () -> !worker.controllers().ids().contains(TaskLab.id(2)));
 
         assign(AssignmentsMessage.Type.INCREMENTAL, task(TaskLab.desired(third, TASK_SHUTDOWN)));
 
@@ -243,7 +243,7 @@ class WorkerNodeRealTest {
                         remove(AssignmentKey.Type.TASK, TaskLab.id(3)),
                         remove(AssignmentKey.Type.NETWORK, "net1"),
                         remove(AssignmentKey.Type.NETWORK_SERVICE, "net1/service1")));
-        await("erased", () -> worker.roster().ids().isEmpty());
+        await("erased", () -> worker.controllers().ids().isEmpty());
 
         assertThat(worker.runtime().list()).isEmpty();
         assertThat(home.resolve("run/secrets")).isEmptyDirectory();
@@ -268,7 +268,7 @@ class WorkerNodeRealTest {
         worker.leave();
 
         assertThat(worker.runtime().list()).isEmpty();
-        assertThat(worker.roster().ids()).isEmpty();
+        assertThat(worker.controllers().ids()).isEmpty();
         assertThat(emptyOrAbsent(home.resolve("run/network/netns"))).isTrue();
         assertThat(MountTable.points()).noneMatch(point -> point.startsWith(home.resolve("run/secrets")));
         assertThat(home.resolve("data/journal/tasks")).doesNotExist();

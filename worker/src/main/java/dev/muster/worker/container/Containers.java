@@ -46,17 +46,17 @@ public final class Containers {
     private static final int SHOWN = 12;
 
     private final NodeServices node;
-    private final Supplier<TaskControllers> roster;
+    private final Supplier<TaskControllers> controllers;
     private final Optional<Standalones> standalones;
 
     /**
-     * @param roster called each time: leaving the cluster replaces the roster
+     * @param controllers called each time: leaving the cluster replaces them
      * @param standalones empty if the runtime does not support them
      */
-    public Containers(NodeServices node, Supplier<TaskControllers> roster, Optional<Standalones> standalones) {
+    public Containers(NodeServices node, Supplier<TaskControllers> controllers, Optional<Standalones> standalones) {
         this.standalones = standalones;
         this.node = node;
-        this.roster = roster;
+        this.controllers = controllers;
     }
 
     public NodeServices node() {
@@ -64,7 +64,7 @@ public final class Containers {
     }
 
     private List<AssignedTask> tasks() {
-        var tasks = new ArrayList<>(roster.get().tasks());
+        var tasks = new ArrayList<>(controllers.get().tasks());
         standalones.ifPresent(
                 own -> own.all().forEach(one -> tasks.add(one.work().assigned())));
         return tasks;
@@ -156,7 +156,7 @@ public final class Containers {
 
     /** The tasks and containers that use each volume, by volume name. */
     public Map<String, Set<String>> volumeUsers() {
-        var users = roster.get().volumeUsers();
+        var users = controllers.get().volumeUsers();
         standalones.ifPresent(own -> own.volumeUsers()
                 .forEach((name, ids) ->
                         users.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(ids)));
@@ -182,7 +182,7 @@ public final class Containers {
         if (own.isPresent()) {
             return Optional.of(container(own.get(), present));
         }
-        var status = roster.get().status(task.id()).orElse(TaskStatus.getDefaultInstance());
+        var status = controllers.get().status(task.id()).orElse(TaskStatus.getDefaultInstance());
         if (present.isEmpty() && status.getContainer().getContainerId().isEmpty()) {
             return Optional.empty();
         }
@@ -198,7 +198,7 @@ public final class Containers {
                         .orElseGet(() -> node.clock().instant()),
                 node.directories().startedAt(task.id()),
                 image(present.map(ContainerSummary::imageName).orElse(spec.getImage())),
-                roster.get().health(task.id()).map(Containers::health),
+                controllers.get().health(task.id()).map(Containers::health),
                 Optional.empty()));
     }
 
@@ -281,11 +281,7 @@ public final class Containers {
         return found.stream().findFirst();
     }
 
-    /**
-     * The container that a user means.
-     *
-     * @throws ContainerFailure NOT_FOUND if there is none
-     */
+    /** The container that a user means. Fails with NOT_FOUND if there is none. */
     public TaskContainer get(String reference) {
         return find(reference).orElseThrow(() -> none(reference));
     }
@@ -309,7 +305,7 @@ public final class Containers {
     }
 
     public void notePaused(TaskContainer container, boolean paused) {
-        roster.get().notePaused(container.task().getId(), paused);
+        controllers.get().notePaused(container.task().getId(), paused);
     }
 
     /** Sends a signal to the container's first process. An empty signal kills it immediately. */
@@ -345,7 +341,7 @@ public final class Containers {
         if (!container.runs()) {
             return false;
         }
-        roster.get().stop(container.task().getId(), how);
+        controllers.get().stop(container.task().getId(), how);
         return true;
     }
 
@@ -372,7 +368,7 @@ public final class Containers {
                             + " does not replace ended containers (--restart-condition none): stop this one, and"
                             + " update the service with --force to get another");
         }
-        roster.get().replace(container.task().getId(), "restarted by " + who, how);
+        controllers.get().replace(container.task().getId(), "restarted by " + who, how);
         await(container);
     }
 
@@ -389,7 +385,8 @@ public final class Containers {
                     throw e;
                 }
                 // The container has ended and was removed. Its task has the exit code.
-                return roster.get()
+                return controllers
+                        .get()
                         .status(container.task().getId())
                         .map(status -> status.getContainer().getExitCode())
                         .orElse(ContainerExit.LOST);

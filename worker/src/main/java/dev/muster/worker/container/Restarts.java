@@ -9,17 +9,17 @@ final class Restarts {
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     /** A run of this length resets the delay. */
-    private static final Duration SOUND = Duration.ofSeconds(10);
+    private static final Duration STABLE_RUN = Duration.ofSeconds(10);
 
     private Restarts() {}
 
     static boolean after(StandaloneContainer container, int exitCode) {
         var policy = container.getSpec().getRestart();
-        int most = policy.getMaximumRetryCount();
+        int max = policy.getMaximumRetryCount();
         return !container.getStopped()
                 && switch (policy.getName()) {
                     case "always", "unless-stopped" -> true;
-                    case "on-failure" -> exitCode != 0 && (most == 0 || container.getRestartCount() < most);
+                    case "on-failure" -> exitCode != 0 && (max == 0 || container.getRestartCount() < max);
                     default -> false;
                 };
     }
@@ -32,7 +32,7 @@ final class Restarts {
 
     /** @param last the delay before the run that has ended; zero if a user started it */
     static Duration delay(Duration last, Duration ran) {
-        if (last.isZero() || ran.compareTo(SOUND) >= 0) {
+        if (last.isZero() || ran.compareTo(STABLE_RUN) >= 0) {
             return FIRST_DELAY;
         }
         var doubled = last.multipliedBy(2);

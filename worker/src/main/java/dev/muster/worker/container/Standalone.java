@@ -28,7 +28,7 @@ public final class Standalone {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** The timeout for cleaning up a run whose processes have ended. */
-    private static final Duration CLEARING = Duration.ofMinutes(1);
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(1);
 
     private static final StopOrder KILL = new StopOrder(Optional.of("KILL"), Optional.empty());
 
@@ -36,7 +36,7 @@ public final class Standalone {
     private final Standalones all;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private volatile Optional<Thread> keeper = Optional.empty();
+    private volatile Optional<Thread> thread = Optional.empty();
 
     // Written under the lock.
     private volatile StandaloneState state;
@@ -91,16 +91,16 @@ public final class Standalone {
     }
 
     /** Like save, but takes effect on a full disk too, because users remove containers to free space. */
-    private void note(StandaloneState next) {
+    private void saveOrWarn(StandaloneState next) {
         state = next;
         try {
             parts.records().save(now());
         } catch (JournalFailure e) {
-            complain(e);
+            warn(e);
         }
     }
 
-    private void complain(RuntimeException e) {
+    private void warn(RuntimeException e) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "container {0}: {1}",
@@ -114,23 +114,23 @@ public final class Standalone {
             work().adopt();
             watchHealth();
         }
-        keeper = Optional.of(
-                Thread.ofVirtual().name("container-" + now().getKey()).start(this::keep));
+        thread = Optional.of(
+                Thread.ofVirtual().name("container-" + now().getKey()).start(this::runSteps));
     }
 
     /** Ends its thread; the container keeps running. */
     void close() {
-        keeper.ifPresent(Thread::interrupt);
+        thread.ifPresent(Thread::interrupt);
     }
 
-    private void keep() {
+    private void runSteps() {
         try {
             boolean more = true;
             while (more) {
                 try {
                     more = step();
                 } catch (RuntimeException e) {
-                    complain(e);
+                    warn(e);
                     LockSupport.parkNanos(PAUSE.toNanos());
                 }
             }
@@ -199,14 +199,14 @@ public final class Standalone {
             work().steps().start();
             state = state.with(running);
         } catch (RuntimeException e) {
-            note(state.failedToStart(
+            saveOrWarn(state.failedToStart(
                     String.valueOf(e.getMessage()),
                     byPolicy,
                     parts.node().clock().instant()));
             work().release();
             throw e;
         }
-        work().holdPlaces();
+        work().keepAttachments();
         work().events().started();
         watchHealth();
     }
@@ -223,9 +223,9 @@ public final class Standalone {
             try {
                 var _ = work().output().finish();
             } catch (LogFailure e) {
-                complain(e);
+                warn(e);
             }
-            note(state.exited(exit, parts.node().clock().instant()));
+            saveOrWarn(state.exited(exit, parts.node().clock().instant()));
             work().events().died(exit);
         }
     }
@@ -249,7 +249,7 @@ public final class Standalone {
             if (now().getPhase() == Phase.RESTING) {
                 return false;
             }
-            note(state.stoppedByUser());
+            saveOrWarn(state.stoppedByUser());
             if (!state.runs()) {
                 return true;
             }
@@ -258,7 +258,7 @@ public final class Standalone {
         // Without holding a turn, so that a kill can cut the grace period short.
         work().steps().stop(how);
         try (var _ = lock()) {
-            if (!await(() -> state.exits() > seen, CLEARING)) {
+            if (!await(() -> state.exits() > seen, CLEANUP_TIMEOUT)) {
                 throw ContainerFailure.conflict(
                         "the container has ended, but cannot be cleaned up: see the log of musterd");
             }
@@ -273,7 +273,7 @@ public final class Standalone {
         }
         try (var _ = turn()) {
             if (state.runs() && number == Signals.number(now().getContainer().getStopSignal())) {
-                note(state.stoppedByUser());
+                saveOrWarn(state.stoppedByUser());
             }
             return state.runs() && parts.node().runtime().kill(work().id(), number, false);
         }

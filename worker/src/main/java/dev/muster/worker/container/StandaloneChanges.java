@@ -70,7 +70,7 @@ public record StandaloneChanges(Standalone container) {
             try {
                 apply(runs() ? next.addPlaces(container.work().join(network)) : next);
             } finally {
-                container.work().holdPlaces();
+                container.work().keepAttachments();
             }
             if (runs()) {
                 container
@@ -95,7 +95,7 @@ public record StandaloneChanges(Standalone container) {
             }
             next.getSpecBuilder().removeNetworks(position);
             apply(runs() ? next.removePlaces(position) : next);
-            container.work().holdPlaces();
+            container.work().keepAttachments();
             if (runs()) {
                 events.network("disconnect", before.getPlaces(position));
             }

@@ -143,7 +143,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     NetworkAttachment join(NetworkAttachmentConfig config) throws InterruptedException {
         var place = wanted(config);
         return isOverlay(place)
-                ? parts.node().networks().join(wish(place)).toBuilder()
+                ? parts.node().networks().join(request(place)).toBuilder()
                         .clearAliases()
                         .addAllAliases(place.getAliasesList())
                         .build()
@@ -158,7 +158,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
         return now.getKey() + "-" + now.getRuns();
     }
 
-    private ContainerAttachment wish(NetworkAttachment place) {
+    private ContainerAttachment request(NetworkAttachment place) {
         var names = new LinkedHashSet<>(List.of(
                 now.getSpec().getName(),
                 TaskNames.shortId(id()),
@@ -173,7 +173,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     }
 
     /** Asks the managers to keep the recorded attachments and no others. */
-    void holdPlaces() {
+    void keepAttachments() {
         parts.node()
                 .networks()
                 .wishes()
@@ -181,13 +181,13 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
                         run(),
                         now.getPlacesList().stream()
                                 .filter(StandaloneWork::isOverlay)
-                                .map(this::wish)
+                                .map(this::request)
                                 .toList());
     }
 
     /** Registers the resources of a run that an earlier process has started. */
     void adopt() {
-        holdPlaces();
+        keepAttachments();
         steps().volumes().forEach(name -> parts.node().volumes().adopt(now.getKey(), name));
         if (StandaloneRules.hasOwnNetwork(now.getSpec())) {
             parts.needNetwork().run();

@@ -171,7 +171,7 @@ public final class Standalones implements AutoCloseable {
             } finally {
                 names.remove(one.now().getSpec().getName().equals(old) ? bare(name) : old);
             }
-            one.work().holdPlaces();
+            one.work().keepAttachments();
             one.work().events().tell("rename", Map.of("oldName", "/" + old));
         }
     }
@@ -217,18 +217,18 @@ public final class Standalones implements AutoCloseable {
                 one -> one.work().steps().stop(StopOrder.USUAL));
     }
 
-    private interface Deed {
-        void to(Standalone one) throws InterruptedException;
+    private interface Action {
+        void run(Standalone one) throws InterruptedException;
     }
 
     /** Handles the containers in parallel. A failure of one does not affect the others. */
-    private void each(Predicate<Standalone> which, Deed deed) {
+    private void each(Predicate<Standalone> which, Action action) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             all().stream()
                     .filter(which)
                     .forEach(one -> threads.execute(() -> {
                         try {
-                            deed.to(one);
+                            action.run(one);
                         } catch (RuntimeException | InterruptedException e) {
                             LOG.log(
                                     System.Logger.Level.WARNING,

@@ -18,12 +18,12 @@ public final class CpuGate {
     private static final Duration COUNTED = Duration.ofSeconds(10);
 
     /** No further start is expected this long after the last one: a replacement comes with the managers' answer. */
-    private static final Duration CALM = Duration.ofMillis(500);
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(500);
 
     /** The longest delay for cleanup on a node that starts containers all the time. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final CpuLimiter turnstile;
+    private final CpuLimiter limiter;
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private int starting;
@@ -31,7 +31,7 @@ public final class CpuGate {
 
     /** @param nanoClock monotonic */
     public CpuGate(int cores, LongSupplier nanoClock) {
-        this.turnstile = new CpuLimiter(PER_CORE * cores, COUNTED, nanoClock);
+        this.limiter = new CpuLimiter(PER_CORE * cores, COUNTED, nanoClock);
         this.nanoClock = nanoClock;
         this.quietSinceNanos = nanoClock.getAsLong();
     }
@@ -52,8 +52,8 @@ public final class CpuGate {
         }
     }
 
-    /** Runs a cleanup step, which the caller has postponed as {@link #calmIn} says. */
-    <T> T passBehind(Work<T> work) throws InterruptedException {
+    /** Runs a cleanup step, which the caller has postponed as {@link #cleanupDelay} says. */
+    <T> T passCleanup(Work<T> work) throws InterruptedException {
         return admitted(work);
     }
 
@@ -63,12 +63,12 @@ public final class CpuGate {
      *
      * @param sinceNanos when the cleanup was first requested
      */
-    Duration calmIn(long sinceNanos) {
+    Duration cleanupDelay(long sinceNanos) {
         lock.lock();
         try {
             long now = nanoClock.getAsLong();
             long quiet = starting > 0 ? 0 : now - Math.max(quietSinceNanos, sinceNanos);
-            long left = Math.min(CALM.toNanos() - quiet, TIMEOUT.toNanos() - (now - sinceNanos));
+            long left = Math.min(QUIET_PERIOD.toNanos() - quiet, TIMEOUT.toNanos() - (now - sinceNanos));
             return Duration.ofNanos(Math.max(0, left));
         } finally {
             lock.unlock();
@@ -76,7 +76,7 @@ public final class CpuGate {
     }
 
     private <T> T admitted(Work<T> work) throws InterruptedException {
-        try (var _ = turnstile.enter()) {
+        try (var _ = limiter.enter()) {
             return work.run();
         }
     }

@@ -21,19 +21,19 @@ final class PortWatch implements AutoCloseable {
     private static final Duration LATER_PAUSE = Duration.ofSeconds(2);
 
     private final NodeServices node;
-    private final TaskProgress ledger;
+    private final TaskProgress progress;
     private boolean started;
     private volatile boolean closed;
     private Listening state = Listening.LISTENING_OPEN;
 
-    PortWatch(NodeServices node, TaskProgress ledger) {
+    PortWatch(NodeServices node, TaskProgress progress) {
         this.node = node;
-        this.ledger = ledger;
+        this.progress = progress;
     }
 
-    /** The ledger has the result of the first check when this returns. */
+    /** The task's progress has the result of the first check when this returns. */
     void start(ContainerSpec spec) {
-        var assigned = ledger.assigned();
+        var assigned = progress.assigned();
         var published = assigned.revision()
                 .map(revision -> revision.getEndpoint().getPortsList())
                 .orElse(List.of());
@@ -48,7 +48,7 @@ final class PortWatch implements AutoCloseable {
             return;
         }
         started = true;
-        var status = ledger.status();
+        var status = progress.status();
         state = status.getState() == TaskState.TASK_RUNNING ? status.getListening() : Listening.LISTENING_AWAITED;
         long begun = node.nanoClock().getAsLong();
         look(expected, Duration.ZERO);
@@ -57,7 +57,7 @@ final class PortWatch implements AutoCloseable {
 
     private void run(ExpectedPorts expected, long begun) {
         var age = Duration.ZERO;
-        while (!closed && ledger.container() == TaskSituation.Container.RUNNING) {
+        while (!closed && progress.container() == TaskSituation.Container.RUNNING) {
             var waiting = age.compareTo(EARLY) < 0 ? EARLY_PAUSE : WAITING_PAUSE;
             LockSupport.parkNanos((state == Listening.LISTENING_AWAITED ? waiting : LATER_PAUSE).toNanos());
             age = Duration.ofNanos(node.nanoClock().getAsLong() - begun);
@@ -66,7 +66,7 @@ final class PortWatch implements AutoCloseable {
     }
 
     private void look(ExpectedPorts expected, Duration age) {
-        var task = ledger.assigned().task();
+        var task = progress.assigned().task();
         var missing = expected.missing(protocol -> node.networks().openPorts(task.getId(), protocol));
         boolean late = age.toSeconds() >= Math.max(TaskStates.LISTEN_WITHIN_SECONDS, task.getListenWithinSeconds());
         state = next(state, missing.isEmpty(), late);
@@ -74,7 +74,7 @@ final class PortWatch implements AutoCloseable {
         var trouble = missing.filter(_ -> expected.published() && state == Listening.LISTENING_CLOSED)
                 .map(port -> "nothing listens on port " + port)
                 .orElse("");
-        ledger.remark(remarks -> remarks.withPorts(state, trouble));
+        progress.remark(remarks -> remarks.withPorts(state, trouble));
     }
 
     static Listening next(Listening before, boolean open, boolean late) {

@@ -17,6 +17,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ final class TaskController {
 
     private final NodeServices node;
     private final TaskListener listener;
-    private final TaskProgress ledger;
+    private final TaskProgress progress;
     private final String taskId;
     private final String containerId;
     private final Teardown teardown;
@@ -60,14 +61,14 @@ final class TaskController {
     TaskController(NodeServices node, AssignedTask assigned, TaskStatus status, TaskListener listener) {
         this.node = node;
         this.listener = listener;
-        this.ledger = new TaskProgress(assigned, status);
+        this.progress = new TaskProgress(assigned, status);
         this.taskId = assigned.id();
         this.containerId = TaskNames.containerId(taskId);
         this.teardown = new Teardown(node, taskId);
         this.setback = LastFailure.ofTask(taskId);
         this.spec = assigned.container();
-        this.exitWatch = new ExitWatch(node.runtime(), containerId, ledger::ended);
-        this.portWatch = new PortWatch(node, ledger);
+        this.exitWatch = new ExitWatch(node.runtime(), containerId, progress::ended);
+        this.portWatch = new PortWatch(node, progress);
         this.thread = Thread.ofVirtual().name("task-" + taskId).unstarted(this::run);
     }
 
@@ -77,17 +78,17 @@ final class TaskController {
 
     /** Takes a newer assignment. False if the task is being erased; it must then be created again afterwards. */
     boolean assign(AssignedTask next) {
-        return ledger.assign(next);
+        return progress.assign(next);
     }
 
     /** The task's object was deleted, so everything that belongs to the task must be removed. */
     void withdraw() {
-        ledger.withdraw();
+        progress.withdraw();
     }
 
     /** If the task is running, ends its container for this reason. */
     void fail(String reason, StopOrder how) {
-        ledger.fail(reason, how);
+        progress.fail(reason, how);
     }
 
     /** Empty while no health check runs. */
@@ -97,7 +98,7 @@ final class TaskController {
 
     /** Ends the thread after its current step, and interrupts waits. */
     void close() {
-        ledger.close();
+        progress.close();
     }
 
     /** False if the thread is still running after that time. */
@@ -106,11 +107,11 @@ final class TaskController {
     }
 
     AssignedTask assigned() {
-        return ledger.assigned();
+        return progress.assigned();
     }
 
     TaskStatus status() {
-        return ledger.status();
+        return progress.status();
     }
 
     private void run() {
@@ -119,7 +120,7 @@ final class TaskController {
                 return;
             }
             while (true) {
-                var step = ledger.next();
+                var step = progress.next();
                 if (step.isEmpty()) {
                     return;
                 }
@@ -146,14 +147,14 @@ final class TaskController {
 
     /** False if the controller was closed before the runtime reported the container's state. */
     private boolean observeUntilSeen() throws InterruptedException {
-        while (!ledger.closed()) {
+        while (!progress.closed()) {
             try {
                 observe();
                 setback.clear();
                 return true;
             } catch (RuntimeException e) {
                 setback.report("finding its container: " + e.getMessage());
-                ledger.pause(RETRY_PAUSE);
+                progress.pause(RETRY_PAUSE);
             }
         }
         return false;
@@ -166,13 +167,13 @@ final class TaskController {
         if (found.isPresent()) {
             TaskMounts.volumeNames(taskId, spec).forEach(name -> node.volumes().adopt(taskId, name));
         }
-        ledger.found(Container.of(found), found.flatMap(summary -> summary.exit()));
+        progress.found(Container.of(found), found.flatMap(summary -> summary.exit()));
         if (found.filter(summary -> summary.phase() == Phase.PAUSED).isPresent()) {
             listener.foundPaused(taskId);
         }
-        if (ledger.container() == Container.RUNNING) {
+        if (progress.container() == Container.RUNNING) {
             // The status that an earlier process kept may be from before the start.
-            found.ifPresent(summary -> ledger.started(containerId, spec.getHostname(), summary.pid()));
+            found.ifPresent(summary -> progress.started(containerId, spec.getHostname(), summary.pid()));
             watch();
         }
     }
@@ -185,57 +186,57 @@ final class TaskController {
             case TaskStep.Prepare prepare -> prepare();
             case TaskStep.Start start -> startContainer();
             case TaskStep.Stop(var forHealth) -> stopContainer(forHealth);
-            case TaskStep.Conclude conclude -> conclude(ledger.exit().orElseGet(ContainerExit::lost));
+            case TaskStep.Conclude conclude -> conclude(progress.exit().orElseGet(ContainerExit::lost));
             case TaskStep.Lose lose -> conclude(ContainerExit.lost());
             case TaskStep.Release release -> {
                 unwatchHealth();
-                awaitCalm();
+                delayCleanup();
                 teardown.release();
-                ledger.released();
-                listener.detached(ledger.assigned());
+                progress.released();
+                listener.detached(progress.assigned());
             }
             case TaskStep.Erase erase -> {
                 unwatchHealth();
-                if (ledger.container() == Container.ENDED) {
-                    awaitCalm();
+                if (progress.container() == Container.ENDED) {
+                    delayCleanup();
                 }
                 teardown.erase(spec);
-                if (!ledger.status().getContainer().getContainerId().isEmpty()) {
+                if (!progress.status().getContainer().getContainerId().isEmpty()) {
                     events().tell("destroy");
                 }
-                listener.detached(ledger.assigned());
+                listener.detached(progress.assigned());
             }
-            case TaskStep.Remark _ -> report(ledger.status());
+            case TaskStep.Remark _ -> report(progress.status());
             case TaskStep.Await await -> {}
         }
     }
 
     /** An ended task only takes up space, so its cleanup waits until no container is being started. */
-    private void awaitCalm() throws InterruptedException {
+    private void delayCleanup() throws InterruptedException {
         long since = node.nanoClock().getAsLong();
-        var left = node.gate().calmIn(since);
+        var left = node.gate().cleanupDelay(since);
         while (!left.isZero()) {
-            ledger.pause(left);
-            if (ledger.closed()) {
+            progress.pause(left);
+            if (progress.closed()) {
                 throw new InterruptedException("closed");
             }
-            left = node.gate().calmIn(since);
+            left = node.gate().cleanupDelay(since);
         }
     }
 
     private void prepare() throws InterruptedException {
         long begun = node.nanoClock().getAsLong();
-        if (ledger.container() == Container.TRIAL) {
+        if (progress.container() == Container.TRIAL) {
             new Teardown(node, taskId).release();
-            ledger.ended(Optional.empty());
+            progress.ended(Optional.empty());
         }
-        var preparation = new Preparation(node, ledger.assigned());
-        if (!ledger.whilePreparing(preparation::gather)) {
+        var preparation = new Preparation(node, progress.assigned());
+        if (!progress.whilePreparing(preparation::gather)) {
             return;
         }
         var prepared = preparation.create();
         spec = prepared.spec();
-        ledger.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
+        progress.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
         events().tell("create");
         node.startTimes().prepared(preparation.pullNanos(), node.nanoClock().getAsLong() - begun);
     }
@@ -246,7 +247,7 @@ final class TaskController {
         startedNanos = node.nanoClock().getAsLong();
         node.startTimes().started(startedNanos - begun);
         node.directories().noteStart(taskId, node.clock().instant());
-        ledger.started(containerId, spec.getHostname(), pid);
+        progress.started(containerId, spec.getHostname(), pid);
         events().started();
         watch();
     }
@@ -254,21 +255,21 @@ final class TaskController {
     private void watch() {
         exitWatch.start();
         watchHealth();
-        node.logs().watch(containerId, trouble -> ledger.remark(remarks -> remarks.withLog(trouble)));
+        node.logs().watch(containerId, trouble -> progress.remark(remarks -> remarks.withLog(trouble)));
         portWatch.start(spec);
     }
 
     private void stopContainer(boolean forHealth) throws InterruptedException {
         if (forHealth) {
-            ledger.unhealthy(lastProbe());
+            progress.unhealthy(lastProbe());
         } else {
-            ledger.stopping();
+            progress.stopping();
         }
         unwatchHealth();
         var end = new AtomicReference<Optional<ContainerExit>>(Optional.empty());
-        ledger.untilClosed(() -> end.set(teardown.stop(ledger.stop().applied(spec))));
+        progress.untilClosed(() -> end.set(teardown.stop(progress.stop().applied(spec))));
         freeHostPorts();
-        ledger.ended(end.get());
+        progress.ended(Objects.requireNonNull(end.get()));
         events().tell("stop");
     }
 
@@ -276,24 +277,24 @@ final class TaskController {
         unwatchHealth();
         freeHostPorts();
         var now = node.clock().instant();
-        var ended = TaskEnding.ended(ledger.status(), how, ledger.unhealthy(), now);
-        report(ledger.reason()
-                .filter(reason -> ledger.unhealthy().isPresent())
+        var ended = TaskEnding.ended(progress.status(), how, progress.unhealthy(), now);
+        report(progress.reason()
+                .filter(reason -> progress.unhealthy().isPresent())
                 .map(reason -> TaskEnding.failed(ended, reason, now))
                 .orElse(ended));
     }
 
     /** Runs before managers learn of the end, because they may immediately start the next task on these ports. */
     private void freeHostPorts() {
-        if (ledger.status().getHostPortsCount() > 0) {
+        if (progress.status().getHostPortsCount() > 0) {
             node.networks().detach(taskId);
         }
     }
 
     /** A stopped container's status says how it ended. */
     private TaskStatus statusWithExit() {
-        var status = ledger.status();
-        return ledger.exit()
+        var status = progress.status();
+        return progress.exit()
                 .map(exit -> status.toBuilder()
                         .setContainer(TaskEnding.container(status, exit))
                         .build())
@@ -301,16 +302,16 @@ final class TaskController {
     }
 
     private void report(TaskStatus status) {
-        var next = ledger.remarks().addTo(status);
+        var next = progress.remarks().addTo(status);
         if (next.getState() == TaskState.TASK_RUNNING && healthWatch != null && startedNanos != 0) {
             node.startTimes().healthy(node.nanoClock().getAsLong() - startedNanos);
             startedNanos = 0;
         }
         node.journal().saveStatus(taskId, next, TaskStates.terminal(next.getState()));
         if (TaskStates.terminal(next.getState())) {
-            ledger.exit().ifPresent(events()::died);
+            progress.exit().ifPresent(events()::died);
         }
-        ledger.moved(next);
+        progress.moved(next);
         listener.reported(taskId, next);
     }
 
@@ -319,11 +320,11 @@ final class TaskController {
         if (check.isEmpty() || healthWatch != null) {
             return;
         }
-        var status = ledger.status();
+        var status = progress.status();
         boolean healthy = !TaskStates.before(status.getState(), TaskState.TASK_RUNNING);
         var since = Duration.between(
                 Timestamps.instant(status.getTimestamp()), node.clock().instant());
-        ledger.healthChanged(healthy ? HealthState.Phase.HEALTHY : HealthState.Phase.STARTING);
+        progress.healthChanged(healthy ? HealthState.Phase.HEALTHY : HealthState.Phase.STARTING);
         healthWatch = node.health()
                 .watch(
                         check.get(),
@@ -332,12 +333,12 @@ final class TaskController {
                         plan -> node.runtime().exec(containerId, plan),
                         state -> {
                             events().health(state);
-                            ledger.healthChanged(state.phase());
+                            progress.healthChanged(state.phase());
                         });
     }
 
     private ContainerEvents events() {
-        return new ContainerEvents(node.events(), ledger.assigned());
+        return new ContainerEvents(node.events(), progress.assigned());
     }
 
     private String lastProbe() {
@@ -365,11 +366,11 @@ final class TaskController {
         var complaint = step.getClass().getSimpleName() + ": " + thrown.getMessage();
         if (!decisive) {
             setback.report(complaint);
-            ledger.pause(RETRY_PAUSE);
+            progress.pause(RETRY_PAUSE);
             return;
         }
-        setback.logStart(complaint, ledger.assigned().task().getRestarts());
-        var before = ledger.status();
+        setback.logStart(complaint, progress.assigned().task().getRestarts());
+        var before = progress.status();
         if (!(failure.temporary() && patient)) {
             failingSinceNanos = Optional.empty();
             report(TaskEnding.failed(before, message, node.clock().instant()));
@@ -378,7 +379,7 @@ final class TaskController {
         if (!before.getErr().equals(message)) {
             report(TaskEnding.hindered(before, message, node.clock().instant()));
         }
-        ledger.pause(pause(failure.notBefore(), patience));
+        progress.pause(pause(failure.notBefore(), patience));
         if (step instanceof TaskStep.Start) {
             // It is unknown whether the container started.
             observe();

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * All tasks of this node, each with its controller. Assignments come from one thread; everything else from any.
  *
- * <p>Closing ends the controllers, not the containers: the next roster on this node adopts them.
+ * <p>Closing ends the controllers, not the containers: the next instance on this node adopts them.
  */
 public final class TaskControllers implements AutoCloseable {
     private static final Logger LOG = System.getLogger(TaskControllers.class.getName());

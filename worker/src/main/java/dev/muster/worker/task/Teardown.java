@@ -72,7 +72,7 @@ final class Teardown {
         if (deleted) {
             return;
         }
-        node.gate().passBehind(() -> {
+        node.gate().passCleanup(() -> {
             node.runtime().delete(containerId);
             return containerId;
         });

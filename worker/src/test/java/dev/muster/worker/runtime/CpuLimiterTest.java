@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(20)
 class CpuLimiterTest {
     private final AtomicLong now = new AtomicLong(7_000_000_000L);
-    private final CpuLimiter turnstile = new CpuLimiter(2, Duration.ofSeconds(10), now::get);
+    private final CpuLimiter limiter = new CpuLimiter(2, Duration.ofSeconds(10), now::get);
 
     private Thread another() {
         return Thread.ofVirtual().start(() -> {
-            try (var _ = turnstile.enter()) {
+            try (var _ = limiter.enter()) {
                 Thread.onSpinWait();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
@@ -25,8 +25,8 @@ class CpuLimiterTest {
 
     @Test
     void aStepWaitsUntilAnotherEnds() throws InterruptedException {
-        var first = turnstile.enter();
-        try (var _ = turnstile.enter()) {
+        var first = limiter.enter();
+        try (var _ = limiter.enter()) {
             var third = another();
             Awaitility.await()
                     .dontCatchUncaughtExceptions()
@@ -42,13 +42,13 @@ class CpuLimiterTest {
 
     @Test
     void aHangingStepBlocksNoOther() throws InterruptedException {
-        try (var _ = turnstile.enter();
-                var _ = turnstile.enter()) {
+        try (var _ = limiter.enter();
+                var _ = limiter.enter()) {
             now.addAndGet(Duration.ofSeconds(10).toNanos());
 
             another().join();
-            try (var _ = turnstile.enter();
-                    var last = turnstile.enter()) {
+            try (var _ = limiter.enter();
+                    var last = limiter.enter()) {
                 assertThat(last).isNotNull();
             }
         }

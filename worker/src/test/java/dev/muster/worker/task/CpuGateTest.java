@@ -18,9 +18,9 @@ class CpuGateTest {
     void clearingAwayWaitsForAReplacementThatMayCome() {
         long wanted = now.get();
 
-        assertEquals(Duration.ofMillis(500), gate.calmIn(wanted));
+        assertEquals(Duration.ofMillis(500), gate.cleanupDelay(wanted));
         passes(Duration.ofMillis(500));
-        assertEquals(Duration.ZERO, gate.calmIn(wanted));
+        assertEquals(Duration.ZERO, gate.cleanupDelay(wanted));
     }
 
     @Test
@@ -33,13 +33,13 @@ class CpuGateTest {
         });
 
         passes(Duration.ofMillis(200));
-        assertEquals(Duration.ofMillis(300), gate.calmIn(wanted));
+        assertEquals(Duration.ofMillis(300), gate.cleanupDelay(wanted));
     }
 
     @Test
     void clearingAwayPutsNothingOff() throws InterruptedException {
         long wanted = now.get();
-        gate.passBehind(() -> {
+        gate.passCleanup(() -> {
             passes(Duration.ofMillis(600));
             return assertWaits(Duration.ZERO, wanted);
         });
@@ -57,7 +57,7 @@ class CpuGateTest {
     }
 
     private Duration assertWaits(Duration expected, long wanted) {
-        var left = gate.calmIn(wanted);
+        var left = gate.cleanupDelay(wanted);
         assertEquals(expected, left);
         return left;
     }

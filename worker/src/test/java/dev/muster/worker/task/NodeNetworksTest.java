@@ -27,18 +27,18 @@ class NodeNetworksTest {
 
     private TaskLab lab;
     private TaskLab.Reports reports;
-    private TaskControllers roster;
+    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
         lab = new TaskLab(directory).withNetworks();
         reports = new TaskLab.Reports();
-        roster = new TaskControllers(lab.services, reports);
+        controllers = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach
     void close() {
-        roster.close();
+        controllers.close();
         lab.close();
     }
 
@@ -48,7 +48,7 @@ class NodeNetworksTest {
                 task(1, TASK_RUNNING, container().addHosts("host-gateway gate").build());
         var network = NetworkAssignment.newBuilder();
         network.getNetworkBuilder().getSpecBuilder().getDriverBuilder().setName(driver);
-        roster.assign(new AssignedTask(
+        controllers.assign(new AssignedTask(
                 plain.task().toBuilder()
                         .addNetworks(NetworkAttachment.newBuilder().setNetworkId("net1"))
                         .build(),

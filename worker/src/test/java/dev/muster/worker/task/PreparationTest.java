@@ -54,18 +54,18 @@ class PreparationTest {
 
     private TaskLab lab;
     private TaskLab.Reports reports;
-    private TaskControllers roster;
+    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
         lab = new TaskLab(directory).withNetworks();
         reports = new TaskLab.Reports();
-        roster = new TaskControllers(lab.services, reports);
+        controllers = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach
     void close() {
-        roster.close();
+        controllers.close();
         lab.close();
     }
 
@@ -80,13 +80,13 @@ class PreparationTest {
     }
 
     private ContainerPlan prepared(AssignedTask task) {
-        roster.assign(task);
+        controllers.assign(task);
         await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
         return lab.runtime.plan(TaskNames.containerId(id(1)));
     }
 
     private String rejected(AssignedTask task) {
-        roster.assign(task);
+        controllers.assign(task);
         await("rejected, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_REJECTED);
         return reports.last(id(1)).getErr();
     }
@@ -136,7 +136,7 @@ class PreparationTest {
                     .doesNotContain(SECRET_TEXT);
         }
 
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
         await("unmounted", () -> lab.secrets.tasks().isEmpty());
         assertThat(password.source()).doesNotExist();
     }
@@ -253,7 +253,7 @@ class PreparationTest {
                 plain.configs(),
                 plain.networks(),
                 plain.defaultLogDriver());
-        roster.assign(task);
+        controllers.assign(task);
         await("attaching is not done before the network is in force", () -> lab.logs.has(TaskNames.containerId(id(1))));
         assertThat(lab.network.attached()).isEmpty();
 
@@ -317,10 +317,10 @@ class PreparationTest {
                 .containsExactlyInAnyOrder("/given/", "/var/lib/pg", "/etc/hosts", "/etc/hostname", "/etc/resolv.conf");
         assertThat(bind(plan, "/var/lib/pg").source().resolve("from-image")).hasContent("/var/lib/pg");
         assertThat(lab.volumes.list()).hasSize(2);
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
         await("stopped", () -> reports.last(id(1)).getState() == TASK_SHUTDOWN);
         assertThat(lab.runtime.calls()).contains("kill " + TaskNames.containerId(id(1)) + " 3");
-        roster.withdraw(id(1));
+        controllers.withdraw(id(1));
         await("erased", () -> reports.erased.contains(id(1)));
         assertThat(lab.volumes.list())
                 .singleElement()
@@ -346,11 +346,11 @@ class PreparationTest {
     @Test
     void waitsForASecretThatHasNotCome() {
         var spec = container().addSecrets(secretReference("db")).build();
-        roster.assign(task(1, TASK_RUNNING, spec));
+        controllers.assign(task(1, TASK_RUNNING, spec));
         await("preparing", () -> reports.last(id(1)).getMessage().equals("preparing"));
         assertThat(lab.runtime.calls()).isEmpty();
 
-        roster.assign(with(task(1, TASK_RUNNING, spec), List.of(secret("db", "x")), List.of()));
+        controllers.assign(with(task(1, TASK_RUNNING, spec), List.of(secret("db", "x")), List.of()));
 
         await("running", () -> reports.last(id(1)).getState() == TASK_RUNNING);
     }

@@ -38,17 +38,17 @@ class SuccessorTest {
 
     private final TaskLab.Reports reports = new TaskLab.Reports();
     private TaskLab lab;
-    private TaskControllers roster;
+    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
         lab = new TaskLab(directory).withNetworks();
-        roster = new TaskControllers(lab.services, reports);
+        controllers = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach
     void close() {
-        roster.close();
+        controllers.close();
         lab.close();
     }
 
@@ -72,7 +72,7 @@ class SuccessorTest {
     }
 
     private void assign(AssignedTask task) {
-        roster.assign(task);
+        controllers.assign(task);
         var state = task.task().getDesiredState();
         await(task + " " + state, () -> reports.last(task.id()).getState() == state);
     }
@@ -94,9 +94,9 @@ class SuccessorTest {
         assign(next);
         assertThat(published(2)).containsExactly(443);
         if (daemonRestarts) {
-            roster.close();
+            controllers.close();
             lab = lab.restarted(directory).withNetworks();
-            roster = new TaskControllers(lab.services, reports);
+            controllers = new TaskControllers(lab.services, reports);
         }
 
         assign(desired(old, TASK_SHUTDOWN));
@@ -128,10 +128,10 @@ class SuccessorTest {
     void anImageIsPulledAheadOnce() {
         var next = container().setImage("next:1");
         next.getPullBuilder().setRegistryAuth("login");
-        roster.pullAhead(List.of(next.build(), next.build()));
+        controllers.pullAhead(List.of(next.build(), next.build()));
         await("the pull", () -> !lab.images.auths.isEmpty());
 
-        roster.pullAhead(List.of(next.build(), container().build()));
+        controllers.pullAhead(List.of(next.build(), container().build()));
 
         await("the other pull", () -> lab.images.auths.contains(""));
         assertThat(lab.images.auths).containsExactly("login", "");

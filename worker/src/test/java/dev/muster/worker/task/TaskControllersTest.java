@@ -48,7 +48,7 @@ class TaskControllersTest {
 
     private TaskLab lab;
     private TaskLab.Reports reports;
-    private TaskControllers roster;
+    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
@@ -58,12 +58,12 @@ class TaskControllersTest {
 
     private void begin() {
         reports = new TaskLab.Reports();
-        roster = new TaskControllers(lab.services, reports);
+        controllers = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach
     void close() {
-        roster.close();
+        controllers.close();
         lab.close();
     }
 
@@ -75,7 +75,7 @@ class TaskControllersTest {
 
     @Test
     void bringsATaskToRunningThroughEveryState() {
-        roster.assign(task(1, TASK_RUNNING, container().build()));
+        controllers.assign(task(1, TASK_RUNNING, container().build()));
 
         awaitState(1, TASK_RUNNING);
         assertThat(reports.states(id(1)))
@@ -93,18 +93,18 @@ class TaskControllersTest {
     @Test
     void waitsPreparedUntilItMayRun() {
         var prepared = task(1, TASK_READY, container().build());
-        roster.assign(prepared);
+        controllers.assign(prepared);
         awaitState(1, TASK_READY);
         assertThat(lab.runtime.calls()).containsExactly("create " + CONTAINER_1);
 
-        roster.assign(desired(prepared, TASK_RUNNING));
+        controllers.assign(desired(prepared, TASK_RUNNING));
 
         awaitState(1, TASK_RUNNING);
     }
 
     @Test
     void namesAndLabelsTheContainerAsSwarmDoes() {
-        roster.assign(task(
+        controllers.assign(task(
                 1,
                 TASK_RUNNING,
                 container()
@@ -128,10 +128,10 @@ class TaskControllersTest {
     @Test
     void stopsWithTheSignalOfTheSpecAndRemovesTheContainer() {
         var task = task(1, TASK_RUNNING, container().setStopSignal("SIGINT").build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
 
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
 
         awaitState(1, TASK_SHUTDOWN);
         await("removed", () -> lab.runtime.find(CONTAINER_1).isEmpty());
@@ -156,10 +156,10 @@ class TaskControllersTest {
                         .addCommand("deaf")
                         .setStopGracePeriod(Durations.of(Duration.ofMillis(50)))
                         .build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
 
-        roster.assign(desired(task, TASK_REMOVE));
+        controllers.assign(desired(task, TASK_REMOVE));
 
         awaitState(1, TASK_SHUTDOWN);
         assertThat(lab.runtime.calls()).contains("kill " + CONTAINER_1 + " 15", "kill " + CONTAINER_1 + " 9");
@@ -167,9 +167,9 @@ class TaskControllersTest {
 
     @Test
     void reportsHowAContainerEnded() {
-        roster.assign(task(1, TASK_RUNNING, container().addCommand("true").build()));
-        roster.assign(task(2, TASK_RUNNING, container().addCommand("false").build()));
-        roster.assign(task(3, TASK_RUNNING, container().build()));
+        controllers.assign(task(1, TASK_RUNNING, container().addCommand("true").build()));
+        controllers.assign(task(2, TASK_RUNNING, container().addCommand("false").build()));
+        controllers.assign(task(3, TASK_RUNNING, container().build()));
         awaitState(3, TASK_RUNNING);
         lab.runtime.end(TaskNames.containerId(id(3)), 137, true);
 
@@ -196,7 +196,7 @@ class TaskControllersTest {
                         container().setImage("nothing/here:1").build());
                 var again = missing.task().toBuilder();
                 again.getRestartsBuilder().setInARow(number - 1);
-                roster.assign(new AssignedTask(
+                controllers.assign(new AssignedTask(
                         again.build(), missing.revision(), Map.of(), Map.of(), Map.of(), missing.defaultLogDriver()));
                 awaitState(number, TASK_REJECTED);
             }
@@ -208,7 +208,7 @@ class TaskControllersTest {
 
     @Test
     void rejectsATaskWhoseImageDoesNotExist() {
-        roster.assign(
+        controllers.assign(
                 task(1, TASK_RUNNING, container().setImage("nothing/here:1").build()));
 
         awaitState(1, TASK_REJECTED);
@@ -220,7 +220,7 @@ class TaskControllersTest {
     @Test
     void triesAgainWhatMayPassAndSaysWhatHindersIt() {
         lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not answer"));
-        roster.assign(task(1, TASK_RUNNING, container().build()));
+        controllers.assign(task(1, TASK_RUNNING, container().build()));
         await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not answer"));
         assertThat(reports.last(id(1)).getState()).isEqualTo(TASK_PREPARING);
 
@@ -234,7 +234,7 @@ class TaskControllersTest {
     void aFailureToStartIsAFailureOfTheTask() {
         lab.runtime.failNext("start", new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "runc broke"));
 
-        roster.assign(task(1, TASK_RUNNING, container().build()));
+        controllers.assign(task(1, TASK_RUNNING, container().build()));
 
         awaitState(1, TASK_FAILED);
         assertThat(reports.last(id(1)).getErr()).isEqualTo("runc broke");
@@ -244,26 +244,26 @@ class TaskControllersTest {
     @Test
     void aContainerThatCannotBeRemovedIsAProblemOfTheNodeUntilItIsGone() {
         var task = task(1, TASK_RUNNING, container().build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
         lab.runtime.failAll("delete", new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "device busy"));
 
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
 
-        await("reported", () -> !roster.problems().isEmpty());
-        assertThat(roster.problems().getFirst().getTaskId()).isEqualTo(id(1));
-        assertThat(roster.problems().getFirst().getMessage()).endsWith("device busy");
+        await("reported", () -> !controllers.problems().isEmpty());
+        assertThat(controllers.problems().getFirst().getTaskId()).isEqualTo(id(1));
+        assertThat(controllers.problems().getFirst().getMessage()).endsWith("device busy");
         lab.runtime.heal("delete");
-        await("cleared", () -> roster.problems().isEmpty());
+        await("cleared", () -> controllers.problems().isEmpty());
     }
 
     @Test
     void breaksOffAPullWhenTheTaskIsToStop() throws Exception {
         var task = task(1, TASK_RUNNING, container().setImage("x/hangs:1").build());
-        roster.assign(task);
+        controllers.assign(task);
         lab.images.hanging.await();
 
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
 
         awaitState(1, TASK_SHUTDOWN);
         assertThat(lab.runtime.calls()).noneMatch(call -> call.startsWith("create"));
@@ -280,7 +280,8 @@ class TaskControllersTest {
                 .setRetries(3)
                 .setStartPeriod(Durations.of(Duration.ofMinutes(1)))
                 .setStartInterval(Durations.of(Duration.ofMillis(20)));
-        roster.assign(task(1, TASK_RUNNING, container().setHealthcheck(check).build()));
+        controllers.assign(
+                task(1, TASK_RUNNING, container().setHealthcheck(check).build()));
         await(
                 "checked",
                 () -> lab.runtime.calls().stream()
@@ -302,7 +303,7 @@ class TaskControllersTest {
 
     @Test
     void aTaskWhoseNetworkIsLostEndsForThatReason() {
-        roster.assign(task(1, TASK_RUNNING, container().build()));
+        controllers.assign(task(1, TASK_RUNNING, container().build()));
         awaitState(1, TASK_RUNNING);
         lab.network.lose(id(1), "its network cannot be mended");
         awaitState(1, TASK_FAILED);
@@ -314,7 +315,7 @@ class TaskControllersTest {
     @Test
     void aNetworkThatIsLostBeforeThereIsAContainerEndsNone() {
         lab.images.fail(TaskLab.IMAGE, new ImageFailure(ImageFailure.Kind.UNREACHABLE, "registry does not answer"));
-        roster.assign(task(1, TASK_RUNNING, container().build()));
+        controllers.assign(task(1, TASK_RUNNING, container().build()));
         await("hindrance", () -> reports.last(id(1)).getErr().equals("registry does not answer"));
         lab.network.lose(id(1), "its network is gone");
 
@@ -328,12 +329,12 @@ class TaskControllersTest {
         var mount = Mount.newBuilder().setType(Mount.Type.VOLUME).setTarget("/scratch");
         var named =
                 Mount.newBuilder().setType(Mount.Type.VOLUME).setSource("kept").setTarget("/data");
-        roster.assign(task(
+        controllers.assign(task(
                 1, TASK_RUNNING, container().addMounts(mount).addMounts(named).build()));
         awaitState(1, TASK_RUNNING);
         assertThat(lab.volumes.list()).hasSize(2);
 
-        roster.withdraw(id(1));
+        controllers.withdraw(id(1));
 
         await("erased", () -> reports.erased.contains(id(1)));
         assertThat(lab.runtime.list()).isEmpty();
@@ -344,7 +345,7 @@ class TaskControllersTest {
         assertThat(lab.volumes.list())
                 .singleElement()
                 .satisfies(volume -> assertThat(volume.name()).isEqualTo("kept"));
-        assertThat(roster.ids()).isEmpty();
+        assertThat(controllers.ids()).isEmpty();
     }
 
     @Test
@@ -364,12 +365,12 @@ class TaskControllersTest {
                 plain.configs(),
                 plain.networks(),
                 plain.defaultLogDriver());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
         assertThat(reports.last(id(1)).getHostPortsList())
                 .isEqualTo(List.of(port.toBuilder().setPublishedPort(32768).build()));
 
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
 
         await("reported", () -> reports.last(id(1)).getState() == TASK_SHUTDOWN);
         assertThat(lab.network.attached()).isEmpty();
@@ -378,7 +379,7 @@ class TaskControllersTest {
     @Test
     void startsManyTasksAtOnce() {
         for (int i = 1; i <= 100; i++) {
-            roster.assign(task(i, TASK_RUNNING, container().build()));
+            controllers.assign(task(i, TASK_RUNNING, container().build()));
         }
         for (int i = 1; i <= 100; i++) {
             awaitState(i, TASK_RUNNING);

@@ -106,7 +106,7 @@ public final class TaskLab implements AutoCloseable {
         directories.memory().tasks().forEach(directories.memory()::free);
     }
 
-    /** What a roster reports. */
+    /** What the controllers report. */
     public static final class Reports implements TaskListener {
         public final List<Map.Entry<String, TaskStatus>> all = new CopyOnWriteArrayList<>();
         public final List<String> erased = new CopyOnWriteArrayList<>();

@@ -29,7 +29,7 @@ class TaskRestartTest {
 
     private TaskLab lab;
     private TaskLab.Reports reports;
-    private TaskControllers roster;
+    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
@@ -39,17 +39,17 @@ class TaskRestartTest {
 
     private void begin() {
         reports = new TaskLab.Reports();
-        roster = new TaskControllers(lab.services, reports);
+        controllers = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach
     void close() {
-        roster.close();
+        controllers.close();
         lab.close();
     }
 
     private void restart() {
-        roster.close();
+        controllers.close();
         lab = lab.restarted(directory).withNetworks();
         begin();
     }
@@ -63,12 +63,12 @@ class TaskRestartTest {
     @Test
     void adoptsARunningContainerWithoutTouchingIt() {
         var task = task(1, TASK_RUNNING, container().build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
         restart();
 
-        roster.assign(task);
-        await("adopted", () -> roster.status(id(1)).isPresent());
+        controllers.assign(task);
+        await("adopted", () -> controllers.status(id(1)).isPresent());
         lab.runtime.end(CONTAINER_1, 3, false);
 
         awaitState(1, TASK_FAILED);
@@ -80,13 +80,13 @@ class TaskRestartTest {
     @Test
     void reportsAnEndThatCameWhileNobodyWatched() {
         var task = task(1, TASK_RUNNING, container().build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
-        roster.close();
+        controllers.close();
         lab.runtime.end(CONTAINER_1, 7, false);
         restart();
 
-        roster.assign(task);
+        controllers.assign(task);
 
         awaitState(1, TASK_FAILED);
         assertThat(reports.last(id(1)).getErr()).isEqualTo("task: non-zero exit (7)");
@@ -96,14 +96,14 @@ class TaskRestartTest {
     @Test
     void theNetworkOfAContainerThatEndedMeanwhileGoesThoughTheNodesNetworksOpenLater() {
         var task = task(1, TASK_RUNNING, container().build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
-        roster.close();
+        controllers.close();
         lab.runtime.end(CONTAINER_1, 7, false);
         lab = lab.restarted(directory);
         begin();
 
-        roster.assign(task);
+        controllers.assign(task);
         await("cleared away", () -> lab.directories.memory().tasks().isEmpty());
         assertThat(lab.network.attached()).isNotEmpty();
 
@@ -114,13 +114,13 @@ class TaskRestartTest {
     @Test
     void aContainerThatEndedWhileItWasBeingStoppedIsShutDown() {
         var task = task(1, TASK_RUNNING, container().build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
-        roster.close();
+        controllers.close();
         lab.runtime.end(CONTAINER_1, 143, false);
         restart();
 
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
 
         awaitState(1, TASK_SHUTDOWN);
         assertThat(reports.last(id(1)).getContainer().getExitCode()).isEqualTo(143);
@@ -129,13 +129,13 @@ class TaskRestartTest {
     @Test
     void aContainerThatVanishedIsAFailure() {
         var task = task(1, TASK_RUNNING, container().build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_RUNNING);
-        roster.close();
+        controllers.close();
         lab.runtime.delete(CONTAINER_1);
         restart();
 
-        roster.assign(task);
+        controllers.assign(task);
 
         awaitState(1, TASK_FAILED);
         assertThat(reports.last(id(1)).getErr()).startsWith("task: non-zero exit (255): nobody saw the container end");
@@ -144,15 +144,15 @@ class TaskRestartTest {
     @Test
     void neverRunsAnEndedTaskAgainAfterARestart() {
         var task = task(1, TASK_RUNNING, container().addCommand("true").build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_COMPLETE);
         await("removed", () -> lab.runtime.find(CONTAINER_1).isEmpty());
         restart();
 
-        roster.assign(task);
+        controllers.assign(task);
         await("released", () -> lab.runtime.calls().contains("delete " + CONTAINER_1));
 
-        assertThat(roster.status(id(1)).orElseThrow().getState()).isEqualTo(TASK_COMPLETE);
+        assertThat(controllers.status(id(1)).orElseThrow().getState()).isEqualTo(TASK_COMPLETE);
         assertThat(lab.runtime.calls()).noneMatch(call -> call.startsWith("create"));
         assertThat(reports.all).isEmpty();
     }
@@ -161,11 +161,11 @@ class TaskRestartTest {
     void goesOnWithAPreparedContainerAfterARestart() {
         var task = task(
                 1, TASK_READY, container().setHostname("web-{{.Task.Slot}}").build());
-        roster.assign(task);
+        controllers.assign(task);
         awaitState(1, TASK_READY);
         restart();
 
-        roster.assign(desired(task, TASK_RUNNING));
+        controllers.assign(desired(task, TASK_RUNNING));
 
         awaitState(1, TASK_RUNNING);
         assertThat(lab.runtime.calls()).containsExactly("start " + CONTAINER_1);
@@ -174,14 +174,14 @@ class TaskRestartTest {
 
     @Test
     void removesWhatBelongsToNobody() throws Exception {
-        roster.assign(task(1, TASK_RUNNING, container().build()));
-        roster.assign(task(2, TASK_RUNNING, container().build()));
+        controllers.assign(task(1, TASK_RUNNING, container().build()));
+        controllers.assign(task(2, TASK_RUNNING, container().build()));
         awaitState(1, TASK_RUNNING);
         awaitState(2, TASK_RUNNING);
         restart();
-        roster.assign(task(2, TASK_RUNNING, container().build()));
+        controllers.assign(task(2, TASK_RUNNING, container().build()));
 
-        assertThat(roster.removeStrangers()).isEmpty();
+        assertThat(controllers.removeStrangers()).isEmpty();
 
         assertThat(lab.runtime.list())
                 .singleElement()

@@ -44,23 +44,23 @@ class TaskTmpfsTest {
 
     private TaskLab lab;
     private TaskLab.Reports reports;
-    private TaskControllers roster;
+    private TaskControllers controllers;
 
     @BeforeEach
     void open() {
         lab = new TaskLab(directory).withNetworks();
         reports = new TaskLab.Reports();
-        roster = new TaskControllers(lab.services, reports);
+        controllers = new TaskControllers(lab.services, reports);
     }
 
     @AfterEach
     void close() {
-        roster.close();
+        controllers.close();
         lab.close();
     }
 
     private ContainerPlan prepared(AssignedTask task) {
-        roster.assign(task);
+        controllers.assign(task);
         await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
         return lab.runtime.plan(TaskNames.containerId(id(1)));
     }
@@ -82,7 +82,7 @@ class TaskTmpfsTest {
 
         assertThat(hosts.readOnly()).isFalse();
         assertThat(Files.getFileStore(hosts.source()).getTotalSpace()).isBetween(1L << 20, 2L << 20);
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
         await("freed", () -> !Files.exists(hosts.source().getParent()));
     }
 
@@ -150,7 +150,7 @@ class TaskTmpfsTest {
         Files.delete(content.resolve("current"));
         Files.createSymbolicLink(content.resolve("current"), Path.of("/etc"));
         assertThat(source.resolve("file")).hasContent("content");
-        roster.assign(desired(task, TASK_SHUTDOWN));
+        controllers.assign(desired(task, TASK_SHUTDOWN));
         await("freed", () -> !Files.exists(source));
         assertThat(content.resolve("app/one/file")).as("the volume's own").hasContent("content");
     }
@@ -221,7 +221,7 @@ class TaskTmpfsTest {
     void aPartIsNeverOutsideItsVolume(String subpath, String error) throws IOException {
         volume();
 
-        roster.assign(withSubpath(subpath));
+        controllers.assign(withSubpath(subpath));
 
         await("rejected, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_REJECTED);
         assertThat(reports.last(id(1)).getErr()).startsWith(error);

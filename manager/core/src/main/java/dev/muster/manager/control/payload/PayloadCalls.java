@@ -84,7 +84,7 @@ record PayloadCalls<T extends Message>(
             Payload.check(wanted);
             var versions = new PayloadVersions(state, changes);
             var current = versions.put(stored, Payload.of(id, wanted));
-            versions.takeAlong(current);
+            versions.followRolledBack(current);
             services.clear();
             services.putAll(versions.updateFollowers(clock.instant()));
             return current;

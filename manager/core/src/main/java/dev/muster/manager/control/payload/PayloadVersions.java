@@ -92,7 +92,7 @@ public final class PayloadVersions {
     }
 
     /** Also updates services that were rolled back to an earlier version, even if the content has not changed now. */
-    void takeAlong(Payload current) {
+    void followRolledBack(Payload current) {
         follow(earlier(state, current), current);
     }
 

@@ -40,25 +40,25 @@ public final class ReplicatedJobReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var allowance = new PassLimit(state, now);
+        var limit = new PassLimit(state, now);
         for (var service : Mode.touched(state, touched, Mode.REPLICATED_JOB)) {
             var slots = SlotTasks.all(state, service);
-            create(service, slots, allowance, now, random, changeSets);
-            removeOthers(service, slots, allowance, now, changeSets);
+            create(service, slots, limit, now, random, changeSets);
+            removeOthers(service, slots, limit, now, changeSets);
         }
-        return allowance.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
     }
 
     /** Removes the tasks of other iterations. */
     private void removeOthers(
-            Service service, List<SlotTasks> slots, PassLimit allowance, Instant now, List<ChangeSet> changeSets) {
+            Service service, List<SlotTasks> slots, PassLimit limit, Instant now, List<ChangeSet> changeSets) {
         var others = slots.stream()
                 .flatMap(slot -> slot.tasks().stream())
                 .filter(task -> !JobSlot.isOfIteration(service, task))
                 .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
                 .toList();
         var changes = new ChangeSetBuilder(now, name()).require(service);
-        for (var task : others.subList(0, allowance.changes(others.size()))) {
+        for (var task : others.subList(0, limit.changes(others.size()))) {
             changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
             if (changes.size() == CHUNK) {
                 changeSets.add(changes.build());
@@ -71,7 +71,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
     private void create(
             Service service,
             List<SlotTasks> slots,
-            PassLimit allowance,
+            PassLimit limit,
             Instant now,
             RandomGenerator random,
             List<ChangeSet> changeSets) {
@@ -92,7 +92,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
         }
         var mode = service.getSpec().getReplicatedJob();
         long missing = Math.min(Replicas.totalCompletions(mode) - taken.size(), Replicas.maxConcurrent(mode) - active);
-        int births = missing <= 0 ? 0 : allowance.births(service, missing);
+        int births = missing <= 0 ? 0 : limit.births(service, missing);
         var changes = new ChangeSetBuilder(now, name()).require(service);
         for (long number = 0; births > 0; number++) {
             if (!taken.contains(number)) {

@@ -41,11 +41,11 @@ public final class RemovalReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var allowance = new PassLimit(state, now);
+        var limit = new PassLimit(state, now);
         deleteTasks(state, now, changeSets);
         for (var service : touched(state, touched)) {
             if (service.getPendingDelete()) {
-                remove(state, service, allowance, now, changeSets);
+                remove(state, service, limit, now, changeSets);
             } else {
                 deleteRevisions(state, service, now, changeSets);
             }
@@ -59,7 +59,7 @@ public final class RemovalReconciler implements ControlLoop {
                         .build());
             }
         }
-        return allowance.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
     }
 
     private static Collection<Service> touched(ClusterState state, Touched touched) {
@@ -92,8 +92,7 @@ public final class RemovalReconciler implements ControlLoop {
                 || state.node(task.getNodeId()).isEmpty();
     }
 
-    private void remove(
-            ClusterState state, Service service, PassLimit allowance, Instant now, List<ChangeSet> changeSets) {
+    private void remove(ClusterState state, Service service, PassLimit limit, Instant now, List<ChangeSet> changeSets) {
         var tasks = state.tasksByService(service.getId());
         var changes = new ChangeSetBuilder(now, name());
         if (tasks.isEmpty()) {
@@ -105,7 +104,7 @@ public final class RemovalReconciler implements ControlLoop {
         var staying = tasks.stream()
                 .filter(task -> task.getDesiredState() != TaskState.TASK_REMOVE)
                 .toList();
-        for (var task : staying.subList(0, allowance.changes(staying.size()))) {
+        for (var task : staying.subList(0, limit.changes(staying.size()))) {
             changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
             if (changes.size() == CHUNK) {
                 changeSets.add(changes.build());

@@ -38,17 +38,17 @@ public final class ReplicatedReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var allowance = new PassLimit(state, now);
+        var limit = new PassLimit(state, now);
         for (var service : Mode.touched(state, touched, Mode.REPLICATED)) {
-            reconcile(state, service, allowance, now, random, changeSets);
+            reconcile(state, service, limit, now, random, changeSets);
         }
-        return allowance.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
     }
 
     private void reconcile(
             ClusterState state,
             Service service,
-            PassLimit allowance,
+            PassLimit limit,
             Instant now,
             RandomGenerator random,
             List<ChangeSet> changeSets) {
@@ -64,13 +64,13 @@ public final class ReplicatedReconciler implements ControlLoop {
         long replicas = Mode.replicas(service);
         List<SlotTasks> surplus = List.of();
         if (Long.compareUnsigned(held.size(), replicas) < 0) {
-            int births = allowance.births(service, replicas - held.size());
+            int births = limit.births(service, replicas - held.size());
             fill(service, held, dead, births, now, random, changeSets);
         } else if (Long.compareUnsigned(held.size(), replicas) > 0) {
             surplus = ScaleDown.byWorth(held).subList((int) replicas, held.size());
         }
-        remove(service, surplus, allowance, now, changeSets);
-        remove(service, List.copyOf(dead.values()), allowance, now, changeSets);
+        remove(service, surplus, limit, now, changeSets);
+        remove(service, List.copyOf(dead.values()), limit, now, changeSets);
     }
 
     /** Creates tasks in the lowest free slots. A dead slot that is used again keeps its history. */
@@ -104,12 +104,12 @@ public final class ReplicatedReconciler implements ControlLoop {
     }
 
     private void remove(
-            Service service, List<SlotTasks> slots, PassLimit allowance, Instant now, List<ChangeSet> changeSets) {
+            Service service, List<SlotTasks> slots, PassLimit limit, Instant now, List<ChangeSet> changeSets) {
         var changes = new ChangeSetBuilder(now, name()).require(service);
         var leaving = slots.stream()
                 .filter(slot -> slot.tasks().stream().anyMatch(task -> task.getDesiredState() != TaskState.TASK_REMOVE))
                 .toList();
-        for (var slot : leaving.subList(0, allowance.changes(leaving.size()))) {
+        for (var slot : leaving.subList(0, limit.changes(leaving.size()))) {
             for (var task : slot.tasks()) {
                 if (task.getDesiredState() != TaskState.TASK_REMOVE) {
                     changes.update(NewTasks.desire(task, TaskState.TASK_REMOVE));
