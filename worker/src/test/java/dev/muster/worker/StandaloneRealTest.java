@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The steps of stand-alone containers on real containerd: needs root. */
+@Tag("kernel")
 class StandaloneRealTest {
     private static final StopOrder KILL = new StopOrder(Optional.of("KILL"), Optional.empty());
 
