@@ -7,15 +7,15 @@
     @template.heading(title = "Audit", note = "newest first")
     <div class="stack">
       <form class="bar-f" role="search" data-query>
-        <input type="search" name="actor" value="${view.asked().get("actor")}" placeholder="who" aria-label="Who"
+        <input type="search" name="actor" value="${view.filters().get("actor")}" placeholder="who" aria-label="Who"
                list="people" size="10">
-        <input type="search" name="address" value="${view.asked().get("address")}" placeholder="from" aria-label="From"
+        <input type="search" name="address" value="${view.filters().get("address")}" placeholder="from" aria-label="From"
                size="10">
-        <input type="search" name="action" value="${view.asked().get("action")}" placeholder="did" aria-label="Did"
+        <input type="search" name="action" value="${view.filters().get("action")}" placeholder="did" aria-label="Did"
                list="actions" size="14">
-        <input type="search" name="object" value="${view.asked().get("object")}" placeholder="to" aria-label="To"
+        <input type="search" name="object" value="${view.filters().get("object")}" placeholder="to" aria-label="To"
                size="14">
-        <input type="search" name="since" value="${view.asked().get("since")}" placeholder="in the last 24h"
+        <input type="search" name="since" value="${view.filters().get("since")}" placeholder="in the last 24h"
                aria-label="In the last, such as 24h" size="12">
         <button>Show</button>
         @template.suggestions(id = "people", values = view.people())
@@ -24,7 +24,7 @@
       @if(view.entries().rows().isEmpty())
         <p class="soft">Nothing matches. <a href="/audit">Show all</a></p>
       @else
-        @template.entries(entries = view.entries().rows())
+        @template.auditEntries(entries = view.entries().rows())
       @endif
       @if(view.entries().number() > 1 || view.entries().hasNext())
         <p class="acts">

@@ -3,8 +3,8 @@
 <figure>
   <figcaption>
     ${chart.title()} <b>${chart.now()}</b>
-    @if(!chart.limitSays().isEmpty())
-      <span class="soft">${chart.limitSays()}</span>
+    @if(!chart.limitText().isEmpty())
+      <span class="soft">${chart.limitText()}</span>
     @endif
     <span class="soft">${chart.top()}</span>
   </figcaption>

@@ -18,9 +18,9 @@
       <dd>
         @for(var port : view.definition().ports())
           @if(port.link().isEmpty())
-            ${port.says()}
+            ${port.text()}
           @else
-            <a href="${port.link()}" target="_blank" rel="noopener">${port.says()}</a>
+            <a href="${port.link()}" target="_blank" rel="noopener">${port.text()}</a>
           @endif
         @endfor
       </dd>

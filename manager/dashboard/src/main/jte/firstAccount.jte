@@ -6,7 +6,7 @@
     <button data-ask="account">Make an account…</button>
   </div>
 </section>
-@template.act(
+@template.dialog(
   id = "account",
   path = "/do/add-user",
   title = "Make your account",

@@ -4,7 +4,7 @@
 @param Frame frame
 @param Content content
 @param Content crumb = null
-@param Content acts = null
+@param Content actions = null
 <a class="skip" href="#main">Skip to content</a>
 <header class="top">
   <a class="home" href="/">
@@ -41,25 +41,25 @@
     @endif
   </nav>
   <p class="now" title="This page follows the cluster. Served by ${frame.host()}.">
-    <span id="live">${frame.standing().closed() ? "as of" : "live"}</span>
+    <span id="live">${frame.freshness().closed() ? "as of" : "live"}</span>
     <%-- Pages.send finds the clock by this line. --%>
     <time datetime="${frame.now().exact()}">${frame.now().clock()}</time> <span>UTC</span>
   </p>
 </header>
-@template.standing(standing = frame.standing())
-<main id="main" data-title="${frame.say().title()} · ${frame.cluster()}" data-mark="${frame.say().mark().css()}">
+@template.banner(freshness = frame.freshness())
+<main id="main" data-title="${frame.summary().title()} · ${frame.cluster()}" data-mark="${frame.summary().mark().css()}">
   <header class="say">
-    <i class="m ${frame.say().mark().css()}"></i>
+    <i class="m ${frame.summary().mark().css()}"></i>
     <div>
       @if(crumb != null)
         <p class="crumb">${crumb}</p>
       @endif
-      <h1>${frame.say().sentence()}</h1>
-      @if(!frame.say().more().isEmpty())
-        <p>${frame.say().more()}</p>
+      <h1>${frame.summary().sentence()}</h1>
+      @if(!frame.summary().more().isEmpty())
+        <p>${frame.summary().more()}</p>
       @endif
-      @if(acts != null)
-        <div class="acts">${acts}</div>
+      @if(actions != null)
+        <div class="acts">${actions}</div>
       @endif
     </div>
   </header>

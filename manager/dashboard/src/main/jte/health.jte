@@ -22,10 +22,10 @@
         @for(var manager : view.managers())
           <tr>
             <th scope="row"><a href="/nodes/${manager.id()}">${manager.name()}</a></th>
-            <td>@template.status(mark = manager.mark(), text = manager.says())</td>
+            <td>@template.status(mark = manager.mark(), text = manager.status())</td>
             <td class="mono less">${manager.address()}</td>
             <td class="less">${manager.version()}</td>
-            <td class="num use" data-l="Disk">@template.use(meter = manager.disk())</td>
+            <td class="num use" data-l="Disk">@template.usage(meter = manager.disk())</td>
           </tr>
         @endfor
       </tbody>
@@ -67,7 +67,7 @@
                   @template.status(mark = certificate.mark(), text = left)
                 @endif
               </td>
-              <td class="num" data-l="On">${certificate.end().moment()}</td>
+              <td class="num" data-l="On">${certificate.end().dateTime()}</td>
             </tr>
           @endfor
         </tbody>
@@ -83,6 +83,6 @@
     </div>
   </section>
   @if(may)
-    @template.healthActs(view = view)
+    @template.healthDialogs(view = view)
   @endif
 `)

@@ -7,7 +7,7 @@
 @template.frame(
   frame = frame,
   crumb = @`<a href="/networks">Networks</a> / ${view.network().name()}`,
-  acts = @`
+  actions = @`
     <button data-ask="remove" disabled="${!may || !view.network().removes()}">Remove…</button>
     @if(!may)
       <span class="soft">needs the role operator</span>
@@ -50,7 +50,7 @@
       @template.facts(facts = view.facts())
     </section>
     @if(may && view.network().removes())
-      @template.act(
+      @template.dialog(
         id = "remove",
         path = "/do/remove-network",
         title = "Remove the network " + view.network().name() + "?",

@@ -7,7 +7,7 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(
   frame = frame,
-  acts = @`
+  actions = @`
     <button data-ask="create" disabled="${!may}">Create a network…</button>
     @if(!may)
       <span class="soft">needs the role operator</span>
@@ -60,7 +60,7 @@
       </div>
     </section>
     @if(may)
-      @template.act(
+      @template.dialog(
         id = "create",
         path = "/do/create-network",
         title = "Create a network for services",

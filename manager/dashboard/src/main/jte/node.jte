@@ -7,18 +7,18 @@
 @template.frame(
   frame = frame,
   crumb = @`<a href="/nodes">Nodes</a> / ${view.name()}`,
-  acts = @`
-    @if(!view.acts().availability().equals("drain"))
+  actions = @`
+    @if(!view.actions().availability().equals("drain"))
       <button id="ask-drain" data-ask="drain" disabled="${!may}">Drain…</button>
     @endif
-    @if(!view.acts().availability().equals("pause"))
+    @if(!view.actions().availability().equals("pause"))
       <button id="ask-pause" data-ask="pause" disabled="${!may}">Pause…</button>
     @endif
-    @if(!view.acts().availability().equals("active"))
+    @if(!view.actions().availability().equals("active"))
       <button id="ask-active" data-ask="active" disabled="${!may}">Activate…</button>
     @endif
     <button id="ask-role" data-ask="role" disabled="${!may}">
-      @if(view.acts().manager())
+      @if(view.actions().manager())
         Demote…
       @else
         Promote…
@@ -54,7 +54,7 @@
               @for(var task : view.tasks())
                 <tr>
                   <th scope="row"><a href="/services/${task.service()}">${task.service()}</a></th>
-                  <td data-l="Slot">${task.place()}</td>
+                  <td data-l="Slot">${task.slot()}</td>
                   <td>@template.status(mark = task.mark(), text = task.state())</td>
                   <td class="num" data-l="Since">@template.age(age = task.age())</td>
                 </tr>
@@ -82,7 +82,7 @@
           @for(var resource : view.resources())
             <tr>
               <th scope="row">${resource.name()}</th>
-              <td class="num use" data-l="In use">@template.use(meter = resource.meter())</td>
+              <td class="num use" data-l="In use">@template.usage(meter = resource.meter())</td>
               <td class="num" data-l="Reserved">${resource.reserved()}</td>
               <td class="num" data-l="In all">${resource.all()}</td>
             </tr>
@@ -113,7 +113,7 @@
         @endif
         @if(may)
           <form class="bar-f" data-path="/do/node-label">
-            @template.fields(fields = view.acts().fields())
+            @template.fields(fields = view.actions().fields())
             <label class="vh" for="label">New label</label>
             <input id="label" name="label" placeholder="KEY=VALUE" autocomplete="off" required>
             <button>Add</button>
@@ -144,6 +144,6 @@
       @template.facts(facts = view.facts())
     </section>
     @if(may)
-      @template.nodeActs(view = view)
+      @template.nodeDialogs(view = view)
     @endif
   `)

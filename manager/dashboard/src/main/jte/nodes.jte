@@ -28,13 +28,13 @@
               <tr>
                 <th scope="row"><a href="/nodes/${row.id()}">${row.name()}</a></th>
                 <td>
-                  <i class="m ${row.mark().css()}"></i><span>${row.says()}
+                  <i class="m ${row.mark().css()}"></i><span>${row.status()}
                     <span class="soft one">${row.more()}</span></span>
                 </td>
                 <td class="less">${row.role()}</td>
-                <td class="num use" data-l="CPU">@template.use(meter = row.use().cpu())</td>
-                <td class="num use" data-l="Memory">@template.use(meter = row.use().memory())</td>
-                <td class="num use" data-l="Disk">@template.use(meter = row.use().disk())</td>
+                <td class="num use" data-l="CPU">@template.usage(meter = row.use().cpu())</td>
+                <td class="num use" data-l="Memory">@template.usage(meter = row.use().memory())</td>
+                <td class="num use" data-l="Disk">@template.usage(meter = row.use().disk())</td>
                 <td class="num less">${row.tasks()}</td>
                 <td class="mono less">${row.labels()}</td>
                 <td class="num">@if(frame.may(UserRole.ADMIN) && row.drains())

@@ -4,12 +4,12 @@
 @param Frame frame
 @param Overview view
 @template.frame(frame = frame, content = @`
-  @template.strange(unknown = view.unknown())
+  @template.unknownParameters(unknown = view.unknown())
   @if(!frame.hasAccounts() && frame.may(UserRole.ADMIN))
     @template.firstAccount()
   @endif
   @if(view.isEmpty())
-    @template.first()
+    @template.gettingStarted()
   @endif
   @if(!view.problems().isEmpty())
     <section class="part">
@@ -20,7 +20,7 @@
             @template.age(age = problem.since())
             <i class="m ${problem.mark().css()}"></i>
             <div>
-              <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.says()}</h3>
+              <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.text()}</h3>
               <p>${problem.reason()}</p>
             </div>
             @if(!problem.back().isEmpty() && frame.may(UserRole.RESPONDER))
@@ -33,7 +33,7 @@
     @if(frame.may(UserRole.RESPONDER))
       @for(var problem : view.problems())
         @if(!problem.back().isEmpty())
-          @template.act(
+          @template.dialog(
             id = "back-" + problem.back().get("id"),
             path = "/do/rollback",
             title = "Go back to what " + problem.name() + " was before?",
@@ -64,27 +64,27 @@
       </div>
     </section>
   @endif
-  @if(view.roll().isPresent() && !view.isEmpty())
+  @if(view.taskGrid().isPresent() && !view.isEmpty())
     <section class="part">
       <header>
         <h2>Tasks by node</h2>
         <p>${view.tasks()}. Bars: used, with a tick at what is reserved.</p>
       </header>
       <div>
-        @template.roll(roll = view.roll().get())
+        @template.taskGrid(grid = view.taskGrid().get())
       </div>
     </section>
   @endif
-  @if(view.towers().isPresent())
-    !{var towers = view.towers().get();}
+  @if(view.nodeColumns().isPresent())
+    !{var nodeColumns = view.nodeColumns().get();}
     <section class="part">
       <header>
         <h2>Tasks by node</h2>
         <p>${view.tasks()}.</p>
         <p>
           A column is a node, a dot
-          @if(towers.tasksInADot() > 1)
-            ${towers.tasksInADot()} of its tasks, a problem always one.
+          @if(nodeColumns.tasksPerDot() > 1)
+            ${nodeColumns.tasksPerDot()} of its tasks, a problem always one.
           @else
             one of its tasks.
           @endif
@@ -98,17 +98,17 @@
             @endfor
           </p>
         @endif
-        <p><b id="lit">${towers.lit()}</b></p>
+        <p><b id="lit">${nodeColumns.highlighted()}</b></p>
       </header>
-      @template.towers(towers = towers)
+      @template.nodeColumns(nodeColumns = nodeColumns)
     </section>
   @endif
   <section class="part">
     @template.heading(title = "Managers")
-    @if(frame.standing().closed())
+    @if(frame.freshness().closed())
       <p>There is no majority, and no leader. <a href="/health">See which managers answer</a></p>
     @else
-      <p>${view.managers()} <span class="soft">${view.standing()}</span></p>
+      <p>${view.managers()} <span class="soft">${view.tolerance()}</span></p>
     @endif
   </section>
 `)

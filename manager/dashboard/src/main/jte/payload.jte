@@ -8,7 +8,7 @@
 @template.frame(
   frame = frame,
   crumb = @`<a href="/${view.word()}s">@if(view.word().equals("secret"))Secrets@elseConfigs@endif</a> / ${view.name()}`,
-  acts = @`
+  actions = @`
     <button data-ask="replace" disabled="${!may}">Replace…</button>
     <button data-ask="remove" disabled="${!may || !view.users().isNone()}">Remove…</button>
     @if(!may)
@@ -82,7 +82,7 @@
       @template.facts(facts = view.facts())
     </section>
     @if(may)
-      @template.act(
+      @template.dialog(
         id = "replace",
         path = "/do/replace-" + view.word(),
         title = view.restarts().isEmpty() ? "Replace " + view.name() + "?"
@@ -104,10 +104,10 @@
               @endif
             @endif
           </p>
-          @template.content(text = view.text())
+          @template.contentFields(text = view.text())
         `)
       @if(view.users().isNone())
-        @template.act(
+        @template.dialog(
           id = "remove",
           path = "/do/remove-" + view.word(),
           title = "Remove the " + view.word() + " " + view.name() + "?",

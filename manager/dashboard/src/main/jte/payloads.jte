@@ -7,7 +7,7 @@
 !{var may = frame.may(UserRole.OPERATOR);}
 @template.frame(
   frame = frame,
-  acts = @`
+  actions = @`
     <button data-ask="create" disabled="${!may}">Create a ${view.word()}…</button>
     @if(!may)
       <span class="soft">needs the role operator</span>
@@ -61,7 +61,7 @@
       </div>
     </section>
     @if(may)
-      @template.act(
+      @template.dialog(
         id = "create",
         path = "/do/create-" + view.word(),
         title = "Create a " + view.word(),
@@ -70,7 +70,7 @@
         fields = Map.of(),
         content = @`
           <label>Name <input name="name" autocomplete="off" required></label>
-          @template.content(text = "")
+          @template.contentFields(text = "")
         `)
     @endif
   `)

@@ -12,8 +12,8 @@
     @endif
     ${view.health().name()}
   `,
-  acts = @`
-    @template.serviceActs(view = view, may = frame.may(UserRole.RESPONDER), mayChange = frame.may(UserRole.OPERATOR))
+  actions = @`
+    @template.serviceActions(view = view, may = frame.may(UserRole.RESPONDER), mayChange = frame.may(UserRole.OPERATOR))
   `,
   content = @`
     @if(view.why().isPresent())
@@ -79,16 +79,16 @@
           </tr>
         </thead>
         <tbody>
-          @for(var place : view.places())
-            @if(place.now().isPresent())
-              !{var current = place.now().get();}
+          @for(var slot : view.slots())
+            @if(slot.now().isPresent())
+              !{var current = slot.now().get();}
               <tr>
-                <th scope="row" data-l="Slot">${place.name()}</th>
+                <th scope="row" data-l="Slot">${slot.name()}</th>
                 <td>
-                  @template.status(mark = current.mark(), text = current.says())
+                  @template.status(mark = current.mark(), text = current.status())
                   @if(frame.may(UserRole.OPERATOR) && current.mark() == Mark.OK)
                     <a class="soft" href="/shell/${current.id()}" target="_blank"
-                       aria-label="Shell in slot ${place.name()}">Shell</a>
+                       aria-label="Shell in slot ${slot.name()}">Shell</a>
                   @endif
                 </td>
                 <td data-l="Version" title="${current.image()}">${current.version()}</td>
@@ -99,21 +99,21 @@
                 <td class="num" data-l="Age">@template.age(age = current.age())</td>
                 <td class="num" data-l="CPU">${current.cpu()}</td>
                 <td class="num" data-l="Memory">${current.memory()}</td>
-                <td data-l="Before"><span class="${place.isTrouble() ? null : "soft"}">${place.summary()}</span></td>
+                <td data-l="Before"><span class="${slot.isTrouble() ? null : "soft"}">${slot.summary()}</span></td>
               </tr>
             @else
               <tr>
-                <th scope="row" data-l="Slot">${place.name()}</th>
+                <th scope="row" data-l="Slot">${slot.name()}</th>
                 <td class="wide" colspan="7"><i class="m off"></i><span>nothing runs there</span></td>
-                <td data-l="Before">${place.summary()}</td>
+                <td data-l="Before">${slot.summary()}</td>
               </tr>
             @endif
-            @if(place.isTrouble() && !place.former().isEmpty())
+            @if(slot.isTrouble() && !slot.former().isEmpty())
               <tr class="was">
                 <td></td>
                 <td colspan="8" class="wide">
                   <ol class="lines">
-                    @for(var task : place.former())
+                    @for(var task : slot.former())
                       <li>
                         @template.clock(time = task.end())
                         <span>${task.how()} <span class="soft">${task.where()}</span></span>
@@ -185,7 +185,7 @@
     @if(frame.may(UserRole.RESPONDER))
       @for(var revision : view.revisions())
         @if(!revision.current())
-          @template.act(
+          @template.dialog(
             id = "to" + revision.number(),
             path = "/do/rollback",
             title = "Go back to revision " + revision.number() + " and replace " + view.health().running() + " tasks?",
@@ -208,7 +208,7 @@
               @else
                 <i class="m ${event.mark().css()}"></i>
               @endif
-              <span>${event.says()} <span class="soft">${event.more()}</span></span>
+              <span>${event.text()} <span class="soft">${event.more()}</span></span>
             </li>
           @endfor
         </ol>

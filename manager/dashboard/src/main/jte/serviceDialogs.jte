@@ -2,7 +2,7 @@
 @param ServiceView view
 !{var name = view.health().name();}
 @if(view.definition().replicas() >= 0)
-  @template.act(
+  @template.dialog(
     id = "scale",
     path = "/do/scale",
     title = "How many tasks is " + name + " to have?",
@@ -11,7 +11,7 @@
     fields = view.fields(),
     content = @`@template.replicas(count = view.definition().replicas())`)
 @endif
-@template.act(
+@template.dialog(
   id = "restart",
   path = "/do/restart",
   title = "Replace all " + view.health().running() + " tasks of " + name + "?",
@@ -20,7 +20,7 @@
   fields = view.fields(),
   content = @`<p>New tasks replace the old ones by the update policy of the service.</p>`)
 @if(!view.previous().isEmpty())
-  @template.act(
+  @template.dialog(
     id = "back",
     path = "/do/rollback",
     title = "Go back to what " + name + " was before?",
@@ -30,7 +30,7 @@
     content = @`<p>To ${view.previous()}. The tasks are replaced by the rollback policy of the service.</p>`)
 @endif
 @if(view.update().isPresent() && view.update().get().paused())
-  @template.act(
+  @template.dialog(
     id = "resume",
     path = "/do/resume",
     title = "Go on with the " + view.update().get().noun() + " of " + name + "?",
@@ -39,7 +39,7 @@
     fields = view.fields(),
     content = @`<p>${view.update().get().message()}</p>`)
 @endif
-@template.act(
+@template.dialog(
   id = "remove",
   path = "/do/remove-service",
   title = "Remove " + name + " and stop its " + view.health().running() + " tasks?",
@@ -50,7 +50,7 @@
     <p>Its volumes stay.</p>
     @template.confirmation()
   `)
-@template.act(
+@template.dialog(
   id = "change",
   path = "/do/change",
   title = "Change " + name,

@@ -31,7 +31,7 @@
         <input name="label" id="f-label" value="${view.query().text("label")}" placeholder="with label"
                aria-label="Label" size="12">
       </form>
-      @template.strange(unknown = view.unknown())
+      @template.unknownParameters(unknown = view.unknown())
       @if(!view.services().rows().isEmpty())
         <table class="fold">
           <thead>
@@ -96,7 +96,7 @@
     </div>
   </section>
   @if(may)
-    @template.act(
+    @template.dialog(
       id = "scale-one",
       path = "/do/scale",
       title = "How many tasks is it to have?",
@@ -110,7 +110,7 @@
         <p data-said="name"></p>
         @template.replicas()
       `)
-    @template.act(
+    @template.dialog(
       id = "restart-marked",
       path = "/do/restart-services",
       title = "Replace all tasks of these services?",
@@ -121,7 +121,7 @@
         <input type="hidden" name="services">
         <p data-said="marked"></p>
       `)
-    @template.act(
+    @template.dialog(
       id = "remove-marked",
       path = "/do/remove-services",
       title = "Remove these services and stop their tasks?",

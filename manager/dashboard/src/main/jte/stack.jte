@@ -7,7 +7,7 @@
 @template.frame(
   frame = frame,
   crumb = @`<a href="/stacks">stacks</a> / ${view.name()}`,
-  acts = @`
+  actions = @`
     <a class="btn" href="/stacks/${view.name()}/deploy">Change and deploy…</a>
     <button data-ask="remove" disabled="${!may}">Remove…</button>
     @if(!may)
@@ -46,9 +46,9 @@
       <section class="part">
         @template.heading(title = "What they use")
         <dl class="diff">
-          @for(var thing : view.others())
-            <dt>${thing.kind()}</dt>
-            <dd>${thing.name()} <span class="soft">${thing.says()}</span></dd>
+          @for(var resource : view.others())
+            <dt>${resource.kind()}</dt>
+            <dd>${resource.name()} <span class="soft">${resource.description()}</span></dd>
           @endfor
         </dl>
       </section>
@@ -87,7 +87,7 @@
           @for(var file : view.deployed().get().files())
             <h3>${file.getName()}</h3>
             @if(file.getLeftOut().isEmpty())
-              @template.numbered(text = file.getText())
+              @template.numberedLines(text = file.getText())
             @else
               <p class="soft">Not kept, as ${file.getLeftOut()}.</p>
             @endif
@@ -96,7 +96,7 @@
       </div>
     </section>
     @if(may)
-      @template.act(
+      @template.dialog(
         id = "remove",
         path = "/do/remove-stack",
         title = "Remove " + view.name() + "?",
@@ -104,7 +104,7 @@
         button = "Remove",
         fields = view.fields(),
         content = @`
-          <p>${view.goes()}</p>
+          <p>${view.removalText()}</p>
           <table>
             <tbody>
               @for(var row : view.services())

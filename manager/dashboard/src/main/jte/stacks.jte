@@ -4,7 +4,7 @@
 @param StacksView view
 @template.frame(
   frame = frame,
-  acts = @`<a class="btn" href="/deploy">Deploy a stack file…</a>`,
+  actions = @`<a class="btn" href="/deploy">Deploy a stack file…</a>`,
   content = @`
     <section class="part">
       @template.heading(title = "Stacks", note = "trouble first")
@@ -25,7 +25,7 @@
               @for(var row : view.stacks().rows())
                 <tr>
                   <th scope="row"><a href="/stacks/${row.name()}">${row.name()}</a></th>
-                  <td class="wide">@template.status(mark = row.mark(), text = row.says())</td>
+                  <td class="wide">@template.status(mark = row.mark(), text = row.status())</td>
                   <td class="num" data-l="Services">${row.services()}</td>
                   <td class="num" data-l="Run">${row.running()} / ${row.desired()}</td>
                   <td data-l="Deployed">@if(row.deployed().isPresent())

@@ -5,7 +5,7 @@
 @template.frame(
   frame = frame,
   crumb = @`<a href="/users">Users</a> / ${view.user().name()}`,
-  acts = @`
+  actions = @`
     <button data-ask="role">Change role…</button>
     <button data-ask="link">New password…</button>
     <button data-ask="sign-out">Sign out everywhere…</button>
@@ -21,12 +21,12 @@
         @if(view.done().isEmpty())
           <p class="soft">There are none yet.</p>
         @else
-          @template.entries(entries = view.done())
+          @template.auditEntries(entries = view.done())
           <p><a href="/audit?actor=${view.user().name()}">All of it</a></p>
         @endif
       </div>
     </section>
-    @template.act(
+    @template.dialog(
       id = "role",
       path = "/do/user-role",
       title = "Which role is " + view.user().name() + " to have?",
@@ -37,7 +37,7 @@
         <p>Another role signs ${view.user().name()} out everywhere.</p>
         @template.roles(role = view.user().role())
       `)
-    @template.act(
+    @template.dialog(
       id = "link",
       path = "/do/invite",
       title = "Have " + view.user().name() + " choose a new password?",
@@ -45,7 +45,7 @@
       button = "Make a link",
       fields = view.fields(),
       content = @`<p>You get a link that works once within a day. Until it is used, the old password works.</p>`)
-    @template.act(
+    @template.dialog(
       id = "sign-out",
       path = "/do/sign-out",
       title = "Sign " + view.user().name() + " out everywhere?",
@@ -53,7 +53,7 @@
       button = "Sign out",
       fields = view.fields(),
       content = @`<p>Shells and logs that are open end.</p>`)
-    @template.act(
+    @template.dialog(
       id = "remove",
       path = "/do/remove-user",
       title = "Remove the account of " + view.user().name() + "?",

@@ -5,7 +5,7 @@
 @param UsersView view
 @template.frame(
   frame = frame,
-  acts = @`
+  actions = @`
     <button data-ask="add">Add somebody…</button>
     <a class="btn" href="/audit">Audit</a>
   `,
@@ -37,7 +37,7 @@
                       <span class="soft">never</span>
                     @endif
                   </td>
-                  <td class="num" data-l="Account since">${row.created().moment()}</td>
+                  <td class="num" data-l="Account since">${row.created().dateTime()}</td>
                   <td class="num">
                     <button class="plain" data-borrow="role" data-from="/users/${row.name()}">Change role…</button>
                   </td>
@@ -59,7 +59,7 @@
         <button data-ask="end-links">Sign out root…</button>
       </div>
     </section>
-    @template.act(
+    @template.dialog(
       id = "end-links",
       path = "/do/sign-out",
       title = "End all sessions that began with a link?",
@@ -83,7 +83,7 @@
         <dd>also changes nodes, the cluster, and who may do what</dd>
       </dl>
     </section>
-    @template.act(
+    @template.dialog(
       id = "add",
       path = "/do/add-user",
       title = "Give somebody an account",

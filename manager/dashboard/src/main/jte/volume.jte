@@ -19,7 +19,7 @@
           @endif
         </p>
       </header>
-      @if(view.places().isEmpty())
+      @if(view.locations().isEmpty())
         <p class="soft">There is nothing in it yet.</p>
       @else
         <div class="stack">
@@ -32,15 +32,15 @@
               </tr>
             </thead>
             <tbody>
-              @for(var place : view.places())
+              @for(var location : view.locations())
                 <tr>
-                  <th scope="row"><a href="/nodes/${place.node().id()}">${place.node().name()}</a></th>
-                  <td>@template.status(mark = place.node().mark(), text = place.node().says())</td>
+                  <th scope="row"><a href="/nodes/${location.node().id()}">${location.node().name()}</a></th>
+                  <td>@template.status(mark = location.node().mark(), text = location.node().status())</td>
                   <td class="num">@if(may)
                     <form data-path="/do/volume-size">
-                      @template.fields(fields = place.fields())
+                      @template.fields(fields = location.fields())
                       <button class="plain">Size</button><%--
-                    --%></form><button class="plain" data-ask="remove-${place.node().id()}">Remove…</button>
+                    --%></form><button class="plain" data-ask="remove-${location.node().id()}">Remove…</button>
                   @endif</td>
                 </tr>
               @endfor
@@ -57,18 +57,18 @@
       <div>@template.usedBy(users = view.users())</div>
     </section>
     @if(may)
-      @for(var place : view.places())
-        @template.act(
-          id = "remove-" + place.node().id(),
+      @for(var location : view.locations())
+        @template.dialog(
+          id = "remove-" + location.node().id(),
           path = "/do/remove-volume",
-          title = "Delete the data of " + view.name() + " on " + place.node().name() + "?",
+          title = "Delete the data of " + view.name() + " on " + location.node().name() + "?",
           command = "",
           button = "Delete the data",
-          fields = place.fields(),
+          fields = location.fields(),
           content = @`
             <p>
-              It goes from the disk of ${place.node().name()} for good.
-              @if(view.places().size() == 1)
+              It goes from the disk of ${location.node().name()} for good.
+              @if(view.locations().size() == 1)
                 No other node has any.
               @else
                 Other nodes keep theirs.

@@ -8,7 +8,7 @@
   !{var comma = i + 1 < row.nodes().size() ? "," : "";}
   @if(node.mark().isTrouble())
     <i class="m ${node.mark().css()}"></i><a href="/nodes/${node.id()}">${node.name()}</a>
-    <span class="soft">${node.says()}</span>${comma}
+    <span class="soft">${node.status()}</span>${comma}
   @else
     <a href="/nodes/${node.id()}">${node.name()}</a>${comma}
   @endif

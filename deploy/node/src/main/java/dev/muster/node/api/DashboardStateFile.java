@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param address HOST:PORT where the dashboard was last served
  * @param others where the other managers served it at that time
  */
-record DashboardStateFile(String cluster, String address, List<Freshness.Door> others) {
+record DashboardStateFile(String cluster, String address, List<Freshness.Peer> others) {
     private static final String SEPARATOR = "\t";
 
     DashboardStateFile {
@@ -41,7 +41,7 @@ record DashboardStateFile(String cluster, String address, List<Freshness.Door> o
                     own[1],
                     lines.stream()
                             .skip(1)
-                            .map(parts -> new Freshness.Door(parts[0], parts[1]))
+                            .map(parts -> new Freshness.Peer(parts[0], parts[1]))
                             .toList()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);

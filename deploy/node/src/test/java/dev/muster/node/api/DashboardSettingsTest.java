@@ -101,7 +101,7 @@ class DashboardSettingsTest {
         assertThat(DashboardStateFile.load(file).orElseThrow().isOf("c1")).isTrue();
 
         var memory = new DashboardStateFile(
-                "c1", "10.0.0.1:9377", List.of(new Freshness.Door("host-2", "https://10.0.0.2:9377")));
+                "c1", "10.0.0.1:9377", List.of(new Freshness.Peer("host-2", "https://10.0.0.2:9377")));
         memory.save(file);
         assertThat(DashboardStateFile.load(file)).contains(memory);
         assertThat(memory.isOf("c2")).isFalse();

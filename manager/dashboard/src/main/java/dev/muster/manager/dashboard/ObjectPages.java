@@ -30,19 +30,19 @@ import java.util.function.Supplier;
 
 /** The pages for objects that services use, and for users. */
 final class ObjectPages {
-    private final PageModel moment;
+    private final PageModel model;
     private final PageRequest visit;
     private final Function<Summary, Frame> frame;
 
-    private ObjectPages(PageModel moment, PageRequest visit, Function<Summary, Frame> frame) {
-        this.moment = moment;
+    private ObjectPages(PageModel model, PageRequest visit, Function<Summary, Frame> frame) {
+        this.model = model;
         this.visit = visit;
         this.frame = frame;
     }
 
     /** Empty if the address is not one of these pages. */
-    static Optional<String> page(PageModel moment, PageRequest visit, Function<Summary, Frame> frame) {
-        var pages = new ObjectPages(moment, visit, frame);
+    static Optional<String> page(PageModel model, PageRequest visit, Function<Summary, Frame> frame) {
+        var pages = new ObjectPages(model, visit, frame);
         boolean one = !visit.name().isEmpty();
         return switch (visit.page()) {
             case "networks" -> Optional.of(one ? pages.network() : pages.networks());
@@ -68,47 +68,47 @@ final class ObjectPages {
     }
 
     private String networks() {
-        var view = NetworksView.of(moment.state(), visit.filter(), visit.number());
-        return Pages.write(out -> JtenetworksGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = NetworksView.of(model.state(), visit.filter(), visit.number());
+        return Pages.write(out -> JtenetworksGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     private String network() {
-        var view = NetworkView.of(moment, visit.name()).orElseThrow(() -> missing("network"));
-        return Pages.write(out -> JtenetworkGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = NetworkView.of(model, visit.name()).orElseThrow(() -> missing("network"));
+        return Pages.write(out -> JtenetworkGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     private String payloads(Kind kind, boolean one) {
         if (one) {
-            var view = PayloadView.of(moment, kind, visit.name())
+            var view = PayloadView.of(model, kind, visit.name())
                     .orElseThrow(() -> missing(kind == Kind.KIND_SECRET ? "secret" : "config"));
-            return Pages.write(out -> JtepayloadGenerated.render(out, null, frame.apply(view.say()), view));
+            return Pages.write(out -> JtepayloadGenerated.render(out, null, frame.apply(view.summary()), view));
         }
-        var view = PayloadsView.of(moment, kind, visit.filter(), visit.number());
-        return Pages.write(out -> JtepayloadsGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = PayloadsView.of(model, kind, visit.filter(), visit.number());
+        return Pages.write(out -> JtepayloadsGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     private String volumes() {
-        var view = VolumesView.of(moment.state(), visit.filter(), visit.number());
-        return Pages.write(out -> JtevolumesGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = VolumesView.of(model.state(), visit.filter(), visit.number());
+        return Pages.write(out -> JtevolumesGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     private String volume() {
-        var view = VolumeView.of(moment.state(), visit.name()).orElseThrow(() -> missing("volume"));
-        return Pages.write(out -> JtevolumeGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = VolumeView.of(model.state(), visit.name()).orElseThrow(() -> missing("volume"));
+        return Pages.write(out -> JtevolumeGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     private String users() {
-        var view = UsersView.of(moment, visit.filter(), visit.number());
-        return Pages.write(out -> JteusersGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = UsersView.of(model, visit.filter(), visit.number());
+        return Pages.write(out -> JteusersGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     private String user() {
-        var view = UserView.of(moment, visit.name()).orElseThrow(() -> missing("user"));
-        return Pages.write(out -> JteuserGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = UserView.of(model, visit.name()).orElseThrow(() -> missing("user"));
+        return Pages.write(out -> JteuserGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     private String audit() {
-        var view = AuditView.of(moment, visit.query(), visit.number());
-        return Pages.write(out -> JteauditGenerated.render(out, null, frame.apply(view.say()), view));
+        var view = AuditView.of(model, visit.query(), visit.number());
+        return Pages.write(out -> JteauditGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 }

@@ -18,7 +18,7 @@ final class PageCache {
      */
     private static final int MAX_PAGES = 500;
 
-    private record Seen(PageModel moment, Map<String, String> pages) {}
+    private record Seen(PageModel model, Map<String, String> pages) {}
 
     private final DashboardContext context;
     private Optional<Seen> last = Optional.empty();
@@ -37,20 +37,20 @@ final class PageCache {
     String page(String key, Function<PageModel, String> make) {
         Seen seen = seen();
         return seen.pages().size() < MAX_PAGES
-                ? seen.pages().computeIfAbsent(key, _ -> make.apply(seen.moment()))
-                : make.apply(seen.moment());
+                ? seen.pages().computeIfAbsent(key, _ -> make.apply(seen.model()))
+                : make.apply(seen.model());
     }
 
     private synchronized Seen seen() {
         var now = context.clock().instant();
         if (stale
-                || last.filter(seen -> now.isBefore(seen.moment().now().plus(FRESH)))
+                || last.filter(seen -> now.isBefore(seen.model().now().plus(FRESH)))
                         .isEmpty()) {
             var state = context.state().get();
             var usage = context.usage().latest();
-            var moment = last.map(Seen::moment).orElseGet(() -> PageModel.of(ClusterState.EMPTY, usage, now));
+            var model = last.map(Seen::model).orElseGet(() -> PageModel.of(ClusterState.EMPTY, usage, now));
             last = Optional.of(
-                    new Seen(moment.next(state, usage, now, context.failures().get()), new ConcurrentHashMap<>()));
+                    new Seen(model.next(state, usage, now, context.failures().get()), new ConcurrentHashMap<>()));
             stale = false;
         }
         return last.orElseThrow();

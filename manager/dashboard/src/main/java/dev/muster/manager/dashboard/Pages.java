@@ -67,7 +67,7 @@ final class Pages {
     void send(Exchange exchange) throws IOException {
         String page = exchange.path().substring(PREFIX.length());
         PageRequest visit = PageRequest.of(exchange, page);
-        String html = cache.page(visit.toString(), moment -> page(moment, visit));
+        String html = cache.page(visit.toString(), model -> page(model, visit));
         // An unchanged page is not sent again. The clock in the frame does not count as a change.
         String tag = "\"" + Hashes.of(html.replaceFirst("<time [^>]*>[^<]*</time> <span>UTC", "")) + "\"";
         exchange.responseHeader("ETag", tag)
@@ -79,46 +79,46 @@ final class Pages {
         }
     }
 
-    private String page(PageModel moment, PageRequest visit) {
+    private String page(PageModel model, PageRequest visit) {
         Query query = new Query(visit.query());
         String name = visit.name();
         String filter = visit.filter();
         int number = visit.number();
-        Freshness standing = Freshness.of(moment.state(), context.contact().get(), moment.now());
+        Freshness freshness = Freshness.of(model.state(), context.contact().get(), model.now());
         Function<Summary, Frame> frame =
-                say -> Frame.of(moment, visit.page(), context.host(), visit.role(), say, standing);
+                summary -> Frame.of(model, visit.page(), context.host(), visit.role(), summary, freshness);
         return switch (visit.page()) {
-            case "" -> services.overview(moment, query, frame);
-            case "services" -> services.services(moment, name, query, frame);
-            case "stacks" -> services.stacks(moment, name, visit.role(), query, frame);
-            case "deploy" -> services.deploy(moment, name, visit.role(), frame);
+            case "" -> services.overview(model, query, frame);
+            case "services" -> services.services(model, name, query, frame);
+            case "stacks" -> services.stacks(model, name, visit.role(), query, frame);
+            case "deploy" -> services.deploy(model, name, visit.role(), frame);
             case "nodes" ->
                 name.isEmpty()
-                        ? nodes(NodesView.of(moment, filter, number), frame)
-                        : NodeView.of(moment, name, visit.role() == UserRole.ADMIN)
-                                .map(view ->
-                                        write(out -> JtenodeGenerated.render(out, null, frame.apply(view.say()), view)))
+                        ? nodes(NodesView.of(model, filter, number), frame)
+                        : NodeView.of(model, name, visit.role() == UserRole.ADMIN)
+                                .map(view -> write(
+                                        out -> JtenodeGenerated.render(out, null, frame.apply(view.summary()), view)))
                                 .orElseThrow(() -> new HttpFailure(404, "There is no node " + name));
             case "health" -> {
-                HealthView view = HealthView.of(moment, standing);
-                yield write(out -> JtehealthGenerated.render(out, null, frame.apply(view.say()), view));
+                HealthView view = HealthView.of(model, freshness);
+                yield write(out -> JtehealthGenerated.render(out, null, frame.apply(view.summary()), view));
             }
             case "logs" -> {
                 LogsView view = LogsView.of(
-                        moment,
+                        model,
                         visit.logs(),
                         !visit.text("wrap").equals("off"),
                         !visit.text("times").equals("off"));
-                yield write(out -> JtelogsGenerated.render(out, null, frame.apply(view.say()), view));
+                yield write(out -> JtelogsGenerated.render(out, null, frame.apply(view.summary()), view));
             }
             default ->
-                ObjectPages.page(moment, visit, frame)
+                ObjectPages.page(model, visit, frame)
                         .orElseThrow(() -> new HttpFailure(404, "There is no page /" + visit.path()));
         };
     }
 
     private static String nodes(NodesView view, Function<Summary, Frame> frame) {
-        return write(out -> JtenodesGenerated.render(out, null, frame.apply(view.say()), view));
+        return write(out -> JtenodesGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     /** A part of a page. */

@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
-import dev.muster.manager.dashboard.page.JteporchGenerated;
+import dev.muster.manager.dashboard.page.JteplaceholderGenerated;
 import dev.muster.manager.dashboard.view.Freshness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.List;
  * @param more the detailed reason, if it is known
  * @param others where other managers serve the dashboard, as far as this host knows
  */
-public record PlaceholderPage(Reason reason, String more, List<Freshness.Door> others) implements Handler {
+public record PlaceholderPage(Reason reason, String more, List<Freshness.Peer> others) implements Handler {
     private static final Assets ASSETS = new Assets();
     private static final String POLICY =
             "default-src 'none'; style-src 'self'; img-src data:; base-uri 'none'; frame-ancestors 'none'";
@@ -76,8 +76,8 @@ public record PlaceholderPage(Reason reason, String more, List<Freshness.Door> o
             ASSETS.send(exchange);
             return;
         }
-        String page = Pages.write(out ->
-                JteporchGenerated.render(out, null, this, ASSETS.address("muster.css"), exchange.path(), SECONDS));
+        String page = Pages.write(out -> JteplaceholderGenerated.render(
+                out, null, this, ASSETS.address("muster.css"), exchange.path(), SECONDS));
         exchange.responseHeader("Cache-Control", "no-store")
                 .responseHeader("Retry-After", SECONDS)
                 .respond(UNAVAILABLE, "text/html; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));

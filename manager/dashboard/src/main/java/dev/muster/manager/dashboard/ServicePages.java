@@ -31,39 +31,39 @@ final class ServicePages {
         this.context = context;
     }
 
-    String overview(PageModel moment, Query query, Function<Summary, Frame> frame) {
-        Overview view = Overview.of(moment, query);
-        return Pages.write(out -> JteoverviewGenerated.render(out, null, frame.apply(view.say()), view));
+    String overview(PageModel model, Query query, Function<Summary, Frame> frame) {
+        Overview view = Overview.of(model, query);
+        return Pages.write(out -> JteoverviewGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     /** @param name a service's name, or empty for all services */
-    String services(PageModel moment, String name, Query query, Function<Summary, Frame> frame) {
+    String services(PageModel model, String name, Query query, Function<Summary, Frame> frame) {
         if (name.isEmpty()) {
-            ServicesView view = ServicesView.of(moment, query);
-            return Pages.write(out -> JteservicesGenerated.render(out, null, frame.apply(view.say()), view));
+            ServicesView view = ServicesView.of(model, query);
+            return Pages.write(out -> JteservicesGenerated.render(out, null, frame.apply(view.summary()), view));
         }
-        ServiceView view = ServiceView.of(moment, name, tasks -> context.usage().history(tasks))
-                .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(moment, name)));
-        return Pages.write(out -> JteserviceGenerated.render(out, null, frame.apply(view.say()), view));
+        ServiceView view = ServiceView.of(model, name, tasks -> context.usage().history(tasks))
+                .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(model, name)));
+        return Pages.write(out -> JteserviceGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     /** @param name a stack's name, {@code NAME/deploy} to change it, or empty for all stacks */
-    String stacks(PageModel moment, String name, UserRole role, Query query, Function<Summary, Frame> frame) {
+    String stacks(PageModel model, String name, UserRole role, Query query, Function<Summary, Frame> frame) {
         if (name.isEmpty()) {
-            StacksView view = StacksView.of(moment, query);
-            return Pages.write(out -> JtestacksGenerated.render(out, null, frame.apply(view.say()), view));
+            StacksView view = StacksView.of(model, query);
+            return Pages.write(out -> JtestacksGenerated.render(out, null, frame.apply(view.summary()), view));
         }
         if (name.endsWith(DEPLOY)) {
-            return deploy(moment, name.substring(0, name.length() - DEPLOY.length()), role, frame);
+            return deploy(model, name.substring(0, name.length() - DEPLOY.length()), role, frame);
         }
-        StackView view = StackView.of(moment, name, role.includes(UserRole.OPERATOR))
+        StackView view = StackView.of(model, name, role.includes(UserRole.OPERATOR))
                 .orElseThrow(() -> new HttpFailure(404, "There is no stack " + name));
-        return Pages.write(out -> JtestackGenerated.render(out, null, frame.apply(view.say()), view));
+        return Pages.write(out -> JtestackGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     /** @param stack empty for a new one */
-    String deploy(PageModel moment, String stack, UserRole role, Function<Summary, Frame> frame) {
-        DeployView view = DeployView.of(moment, stack, role.includes(UserRole.OPERATOR));
-        return Pages.write(out -> JtedeployGenerated.render(out, null, frame.apply(view.say()), view));
+    String deploy(PageModel model, String stack, UserRole role, Function<Summary, Frame> frame) {
+        DeployView view = DeployView.of(model, stack, role.includes(UserRole.OPERATOR));
+        return Pages.write(out -> JtedeployGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 }

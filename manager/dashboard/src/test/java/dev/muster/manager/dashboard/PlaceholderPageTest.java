@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PlaceholderPageTest {
     private static AskedExchange ask(Reason reason, String path) throws IOException {
-        var others = List.of(new Freshness.Door("host-2", "https://10.0.0.2:9377"));
+        var others = List.of(new Freshness.Peer("host-2", "https://10.0.0.2:9377"));
         var exchange = new AskedExchange("GET", path, Map.of(), "");
         new PlaceholderPage(reason, "the <disk> is full", others).handle(exchange);
         return exchange;

@@ -154,7 +154,7 @@ class ServiceFormsTest {
                 .containsExactly(
                         new Field("image", "postgres:15", "postgres:16"), new Field("deploy.replicas", "3", "2"));
         assertThat(view().timeline().events())
-                .extracting(Timeline.Event::says)
+                .extracting(Timeline.Event::text)
                 .contains("Scaled from 1 to 3, by root", "Scaled from 3 to 2, by root")
                 .noneMatch(says -> says.startsWith("Settings"));
     }

@@ -33,9 +33,9 @@ public final class OpenId {
     private static final int STATE_BYTES = 16;
 
     /** Anyone can start a login, so the load on this manager and on the provider must be limited. */
-    private static final int AT_ONCE = 8;
+    private static final int MAX_CONCURRENT = 8;
 
-    private static final String ARRIVAL = "/signed-in";
+    private static final String CALLBACK_PATH = "/signed-in";
 
     /**
      * The provider's settings.
@@ -64,7 +64,7 @@ public final class OpenId {
     private final BinaryOperator<String> seal;
     private final SecureRandom random;
     private final InstantSource clock;
-    private final Semaphore admitted = new Semaphore(AT_ONCE);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
     /**
      * Does not contact the provider yet.
@@ -92,7 +92,7 @@ public final class OpenId {
      * @param site the dashboard's address, as the browser sees it: {@code https://HOST:PORT}
      */
     public String begin(String site) {
-        return inTurn(() -> {
+        return withPermit(() -> {
             ProviderCalls.Addresses addresses = provider.discover();
             byte[] bytes = new byte[STATE_BYTES];
             random.nextBytes(bytes);
@@ -121,7 +121,7 @@ public final class OpenId {
      */
     public Person finish(String site, String code, String state) {
         requireOwn(state);
-        return inTurn(() -> {
+        return withPermit(() -> {
             ProviderCalls.Addresses addresses = provider.discover();
             ProviderCalls.Tokens tokens = provider.redeem(addresses, code, arrival(site), verifier(state));
             var check = new TokenCheck(settings, nonce(state), clock.instant());
@@ -163,17 +163,17 @@ public final class OpenId {
         if (!site.matches("https://[^/?#@\\s]+")) {
             throw new HttpFailure(400, "the dashboard's own address is https://HOST:PORT, not " + site);
         }
-        return site + ARRIVAL;
+        return site + CALLBACK_PATH;
     }
 
-    private <T> T inTurn(Supplier<T> work) {
-        if (!admitted.tryAcquire()) {
+    private <T> T withPermit(Supplier<T> work) {
+        if (!permits.tryAcquire()) {
             throw new HttpFailure(429, "too many people are signing in: try again in a moment");
         }
         try {
             return work.get();
         } finally {
-            admitted.release();
+            permits.release();
         }
     }
 

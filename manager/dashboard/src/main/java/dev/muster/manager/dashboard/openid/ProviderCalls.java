@@ -67,21 +67,22 @@ final class ProviderCalls {
     Addresses discover() {
         String issuer = settings.issuer().toString();
         String base = issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer;
-        JsonNode told = json(get(URI.create(base + "/.well-known/openid-configuration"), Optional.empty()));
-        if (!told.path("issuer").asText().equals(issuer)) {
-            throw broken("it calls itself " + told.path("issuer").asText() + ": give exactly that to --dashboard-oidc");
+        JsonNode document = json(get(URI.create(base + "/.well-known/openid-configuration"), Optional.empty()));
+        if (!document.path("issuer").asText().equals(issuer)) {
+            throw broken(
+                    "it calls itself " + document.path("issuer").asText() + ": give exactly that to --dashboard-oidc");
         }
-        List<String> methods = texts(told.path("token_endpoint_auth_methods_supported"));
-        TokenCheck.unusable(texts(told.path("id_token_signing_alg_values_supported")))
+        List<String> methods = texts(document.path("token_endpoint_auth_methods_supported"));
+        TokenCheck.unusable(texts(document.path("id_token_signing_alg_values_supported")))
                 .ifPresent(why -> {
                     throw broken(why);
                 });
         return new Addresses(
-                address(told, "authorization_endpoint").orElseThrow(() -> lacks("authorization_endpoint")),
-                address(told, "token_endpoint").orElseThrow(() -> lacks("token_endpoint")),
-                address(told, "jwks_uri").orElseThrow(() -> lacks("jwks_uri")),
-                address(told, "userinfo_endpoint"),
-                scope(texts(told.path("scopes_supported"))),
+                address(document, "authorization_endpoint").orElseThrow(() -> lacks("authorization_endpoint")),
+                address(document, "token_endpoint").orElseThrow(() -> lacks("token_endpoint")),
+                address(document, "jwks_uri").orElseThrow(() -> lacks("jwks_uri")),
+                address(document, "userinfo_endpoint"),
+                scope(texts(document.path("scopes_supported"))),
                 !methods.isEmpty() && !methods.contains("client_secret_basic"));
     }
 
@@ -102,9 +103,9 @@ final class ProviderCalls {
         return broken("its description has no " + field);
     }
 
-    private Optional<URI> address(JsonNode told, String field) {
+    private Optional<URI> address(JsonNode document, String field) {
         try {
-            return Optional.of(told.path(field).asText())
+            return Optional.of(document.path(field).asText())
                     .filter(text -> !text.isEmpty())
                     .map(URI::create)
                     .map(ProviderCalls::requireSafe);
@@ -136,14 +137,15 @@ final class ProviderCalls {
             }
         });
         HttpResponse<String> answer = send(request.POST(HttpRequest.BodyPublishers.ofString(form(form))));
-        JsonNode told = json(answer.body());
-        if (answer.statusCode() != 200 || told.path("id_token").asText().isEmpty()) {
-            String why =
-                    told.path("error_description").asText(told.path("error").asText("HTTP " + answer.statusCode()));
+        JsonNode document = json(answer.body());
+        if (answer.statusCode() != 200 || document.path("id_token").asText().isEmpty()) {
+            String why = document.path("error_description")
+                    .asText(document.path("error").asText("HTTP " + answer.statusCode()));
             throw new HttpFailure(401, "The identity provider does not confirm this login: " + why);
         }
         return new Tokens(
-                told.path("id_token").asText(), told.path("access_token").asText());
+                document.path("id_token").asText(),
+                document.path("access_token").asText());
     }
 
     /** The provider's signing keys, as a JWK set. */

@@ -38,10 +38,10 @@ public final class Sessions {
     static final String KEY_HEADER = "Muster-Key";
 
     /** The cookie outlives the session, to show which user was signed in with this browser before. */
-    private static final Duration REMEMBERED = Duration.ofDays(90);
+    private static final Duration COOKIE_LIFETIME = Duration.ofDays(90);
 
     /** The minimum interval between renewals of the cookie. */
-    private static final Duration NOTED = Duration.ofMinutes(10);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(10);
 
     private static final int MAX_ENDED = 1000;
 
@@ -93,7 +93,7 @@ public final class Sessions {
 
     private String used(Session session, Instant last) {
         String text = session.text() + "." + last.toEpochMilli();
-        return cookie(text + "." + seal("cookie", text), REMEMBERED);
+        return cookie(text + "." + seal("cookie", text), COOKIE_LIFETIME);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class Sessions {
     public Optional<String> renewal(Exchange exchange) {
         Instant now = clock.instant();
         return valid(exchange)
-                .filter(used -> now.isAfter(used.last().plus(NOTED)))
+                .filter(used -> now.isAfter(used.last().plus(RENEWAL_INTERVAL)))
                 .map(used -> used(used.session(), now));
     }
 

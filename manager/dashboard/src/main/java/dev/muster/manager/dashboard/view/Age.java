@@ -56,7 +56,7 @@ public record Age(Instant at, Instant now) {
     }
 
     /** For sentences: {@code 03:01}, or the day if that was not today; in UTC. */
-    public String moment() {
+    public String dateTime() {
         boolean today = at.truncatedTo(ChronoUnit.DAYS).equals(now.truncatedTo(ChronoUnit.DAYS));
         return (today ? MINUTE : DATE).format(at);
     }

@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 /**
  * The audit page: who has done what. Pure.
  *
- * @param asked the value of each filter, including empty ones
+ * @param filters the value of each filter, including empty ones
  * @param people the names in the audit log, to choose from
  */
 public record AuditView(
-        Summary say, Map<String, String> asked, List<String> people, List<String> actions, Page<Entry> entries) {
+        Summary summary, Map<String, String> filters, List<String> people, List<String> actions, Page<Entry> entries) {
     /** The filters' parameter names. */
     public static final List<String> FILTERS = List.of("actor", "address", "action", "object", "since");
 
@@ -33,11 +33,11 @@ public record AuditView(
      *
      * @param query the query parameters
      */
-    public static AuditView of(PageModel moment, Map<String, String> query, int page) {
-        Map<String, String> asked =
+    public static AuditView of(PageModel model, Map<String, String> query, int page) {
+        Map<String, String> filters =
                 FILTERS.stream().collect(Collectors.toMap(name -> name, name -> query.getOrDefault(name, "")));
-        List<Entry> all = entries(moment);
-        Summary say = all.isEmpty()
+        List<Entry> all = entries(model);
+        Summary summary = all.isEmpty()
                 ? new Summary(Mark.NOT, "Nobody has changed anything yet.", "", "audit")
                 : new Summary(
                         Mark.OK,
@@ -48,9 +48,9 @@ public record AuditView(
         String period = query.getOrDefault("since", "");
         Instant since = Instant.MIN;
         try {
-            since = period.isBlank() ? Instant.MIN : moment.now().minus(GoDuration.parse(period.strip()));
+            since = period.isBlank() ? Instant.MIN : model.now().minus(GoDuration.parse(period.strip()));
         } catch (SyntaxFailure failure) {
-            say = new Summary(Mark.WARN, "“" + period + "” is no time such as 30m or 24h.", "", "audit");
+            summary = new Summary(Mark.WARN, "“" + period + "” is no time such as 30m or 24h.", "", "audit");
         }
         Instant from = since;
         List<Entry> found = all.stream()
@@ -59,8 +59,8 @@ public record AuditView(
                 .filter(entry -> has(entry.did(), query, "action") && has(entry.to(), query, "object"))
                 .toList();
         return new AuditView(
-                say,
-                asked,
+                summary,
+                filters,
                 all.stream().map(Entry::who).distinct().sorted().toList(),
                 all.stream().map(Entry::did).distinct().sorted().toList(),
                 Page.of(found, _ -> "", "", page));
@@ -72,12 +72,12 @@ public record AuditView(
     }
 
     /** The latest first. */
-    static List<Entry> entries(PageModel moment) {
-        List<AuditEntry> entries = new ArrayList<>(moment.state().audit().values());
+    static List<Entry> entries(PageModel model) {
+        List<AuditEntry> entries = new ArrayList<>(model.state().audit().values());
         Collections.reverse(entries);
         return entries.stream()
                 .map(entry -> new Entry(
-                        new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), moment.now()),
+                        new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), model.now()),
                         entry.getActor().getName(),
                         AuditText.from(entry),
                         entry.getAction(),
@@ -89,7 +89,7 @@ public record AuditView(
 
     /** The address of another page of the list. */
     public String link(int page) {
-        return asked.entrySet().stream()
+        return filters.entrySet().stream()
                         .filter(filter -> !filter.getValue().isBlank())
                         .map(filter -> filter.getKey() + "="
                                 + URLEncoder.encode(filter.getValue(), StandardCharsets.UTF_8) + "&")

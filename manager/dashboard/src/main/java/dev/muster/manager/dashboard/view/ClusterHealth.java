@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param shared a label that these nodes have in common
  * @param failing names of the nodes that cannot apply what they were given
  * @param lacking services with fewer tasks than desired
- * @param unwell names of other services that need attention
+ * @param unhealthy names of other services that need attention
  * @param unsettled the summary of services that are neither healthy nor in trouble
  * @param publishes whether any service publishes a port in the routing mesh
  * @param unserved names of services with a published port that no task serves
@@ -32,24 +32,24 @@ public record ClusterHealth(
         Optional<SharedLabel> shared,
         List<String> failing,
         List<Lacking> lacking,
-        List<String> unwell,
+        List<String> unhealthy,
         int services,
         Optional<Summary> unsettled,
         boolean publishes,
         List<String> unserved,
-        FailureTolerance spare) {
+        FailureTolerance tolerance) {
 
     public record Lacking(String name, long running, long desired) {}
 
-    static ClusterHealth of(PageModel moment) {
-        ClusterState state = moment.state();
+    static ClusterHealth of(PageModel model) {
+        ClusterState state = model.state();
         List<Node> down = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node).isTrouble())
                 .toList();
-        List<ServiceHealth> troubled = moment.services().stream()
+        List<ServiceHealth> troubled = model.services().stream()
                 .filter(service -> service.mark().isTrouble())
                 .toList();
-        List<ServiceHealth> published = moment.services().stream()
+        List<ServiceHealth> published = model.services().stream()
                 .filter(health -> health.desired() > 0)
                 .filter(health -> !ports(state, health).isEmpty())
                 .toList();
@@ -71,8 +71,8 @@ public record ClusterHealth(
                         .filter(one -> !lacks(one))
                         .map(ServiceHealth::name)
                         .toList(),
-                moment.services().size(),
-                ServiceSummaries.unsettled(moment.services()),
+                model.services().size(),
+                ServiceSummaries.unsettled(model.services()),
                 published.stream()
                         .flatMap(health -> ports(state, health).stream())
                         .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS),
@@ -107,14 +107,14 @@ public record ClusterHealth(
     }
 
     /** The summary at the top of the page. */
-    public Summary say() {
-        int problems = down.size() + silent.size() + failing.size() + lacking.size() + unwell.size();
+    public Summary summary() {
+        int problems = down.size() + silent.size() + failing.size() + lacking.size() + unhealthy.size();
         if (problems == 0) {
-            return well();
+            return healthy();
         }
         List<String> parts = new ArrayList<>();
         if (!down.isEmpty()) {
-            parts.add(downSays(problems));
+            parts.add(downText(problems));
         }
         if (!silent.isEmpty()) {
             parts.add(
@@ -128,7 +128,7 @@ public record ClusterHealth(
                             ? failing.getFirst() + " " + Nodes.FAILING
                             : failing.size() + " nodes cannot apply what they were given");
         }
-        String others = servicesSay(problems);
+        String others = servicesText(problems);
         // A sentence that names the shared label is already long enough.
         boolean apart = shared.isPresent() && !others.isEmpty();
         if (!others.isEmpty() && !apart) {
@@ -138,7 +138,7 @@ public record ClusterHealth(
         return new Summary(
                 down.isEmpty() && !lost ? Mark.WARN : Mark.BAD,
                 Words.list(parts) + ".",
-                more(apart ? Words.sentence(others) : "", portsSay(), down.isEmpty() ? "" : spare.says(true)),
+                more(apart ? Words.sentence(others) : "", portsText(), down.isEmpty() ? "" : tolerance.text(true)),
                 Words.count(problems, "problem", "problems"));
     }
 
@@ -147,7 +147,7 @@ public record ClusterHealth(
                 " ", Stream.of(sentences).filter(one -> !one.isEmpty()).toList());
     }
 
-    private String downSays(int problems) {
+    private String downText(int problems) {
         if (down.size() == 1) {
             return problems == 1 ? down.getFirst() + " is down" : "1 node is down";
         }
@@ -155,7 +155,7 @@ public record ClusterHealth(
                 .orElseGet(() -> down.size() + " of " + nodes + " nodes are down");
     }
 
-    private String servicesSay(int problems) {
+    private String servicesText(int problems) {
         if (problems == 1) {
             return Stream.concat(
                             lacking.stream()
@@ -163,7 +163,7 @@ public record ClusterHealth(
                                             + (one.running() < one.desired()
                                                     ? " has " + one.running() + " of " + one.desired() + " running"
                                                     : " keeps restarting")),
-                            unwell.stream().map(name -> name + " needs attention"))
+                            unhealthy.stream().map(name -> name + " needs attention"))
                     .findFirst()
                     .orElse("");
         }
@@ -171,13 +171,13 @@ public record ClusterHealth(
         if (!lacking.isEmpty()) {
             parts.add(Words.count(lacking.size(), "service is short of tasks", "services are short of tasks"));
         }
-        if (!unwell.isEmpty()) {
-            parts.add(Words.count(unwell.size(), "service needs attention", "services need attention"));
+        if (!unhealthy.isEmpty()) {
+            parts.add(Words.count(unhealthy.size(), "service needs attention", "services need attention"));
         }
         return Words.list(parts);
     }
 
-    private String portsSay() {
+    private String portsText() {
         if (unserved.isEmpty() && (!publishes || !failing.isEmpty())) {
             return "";
         }
@@ -188,7 +188,7 @@ public record ClusterHealth(
                         + (unserved.size() > 3 ? " and " + (unserved.size() - 3) + " more." : ".");
     }
 
-    private Summary well() {
+    private Summary healthy() {
         if (services == 0) {
             return new Summary(
                     Mark.OK,
@@ -197,6 +197,6 @@ public record ClusterHealth(
                     "ready");
         }
         return unsettled.orElseGet(
-                () -> new Summary(Mark.OK, "All services are healthy.", spare.says(false), "healthy"));
+                () -> new Summary(Mark.OK, "All services are healthy.", tolerance.text(false), "healthy"));
     }
 }

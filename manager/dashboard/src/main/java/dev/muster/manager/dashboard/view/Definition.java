@@ -34,7 +34,7 @@ public record Definition(
      *
      * @param link the URL for a browser; empty if the port is not for browsers, or is open on no node
      */
-    public record Port(String says, String link) {}
+    public record Port(String text, String link) {}
 
     static Definition of(ClusterState state, Service service) {
         var task = service.getSpec().getTask();

@@ -18,15 +18,15 @@ import java.util.TreeSet;
  * @param missing why a file cannot be changed here; empty if it can
  */
 public record DeployView(
-        Summary say, String stack, List<StackFile> files, Set<String> variables, String note, String missing) {
+        Summary summary, String stack, List<StackFile> files, Set<String> variables, String note, String missing) {
 
     /**
      * The files of the last deploy, or an empty one.
      *
      * @param reads whether the reader may see values of environment variables
      */
-    public static DeployView of(PageModel moment, String name, boolean reads) {
-        Optional<Stack> record = Optional.ofNullable(moment.state().stacks().get(name))
+    public static DeployView of(PageModel model, String name, boolean reads) {
+        Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name))
                 .filter(stack -> reads && stack.getFilesCount() > 0);
         List<StackFile> files = record.map(Stack::getFilesList).orElse(List.of());
         Set<String> variables = new TreeSet<>();
@@ -49,7 +49,7 @@ public record DeployView(
                         : files,
                 variables,
                 record.map(stack -> "as deployed at "
-                                + new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), moment.now()).clock()
+                                + new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), model.now()).clock()
                                 + (stack.getActor().getName().isEmpty()
                                         ? ""
                                         : " by " + stack.getActor().getName()))

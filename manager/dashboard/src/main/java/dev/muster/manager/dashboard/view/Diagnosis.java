@@ -22,12 +22,12 @@ import java.util.Optional;
 public record Diagnosis(String task, String where, String what, String hint) {
 
     /** Empty if all is well, or no task has failed. */
-    static Optional<Diagnosis> of(PageModel moment, Service service, ServiceHealth health) {
-        ClusterState state = moment.state();
+    static Optional<Diagnosis> of(PageModel model, Service service, ServiceHealth health) {
+        ClusterState state = model.state();
         if (!health.mark().isTrouble()) {
             return Optional.empty();
         }
-        Optional<SlotHealth> slot = ServiceHealth.failing(ServiceHealth.slots(state, service, moment.now()));
+        Optional<SlotHealth> slot = ServiceHealth.failing(ServiceHealth.slots(state, service, model.now()));
         // A paused update may have left the old task running.
         return slot.flatMap(SlotHealth::last)
                 .or(() -> state.tasksByService(service.getId()).stream()
@@ -35,25 +35,25 @@ public record Diagnosis(String task, String where, String what, String hint) {
                         .max(Comparator.comparing(
                                 task -> Timestamps.instant(task.getStatus().getTimestamp()))))
                 .map(task -> of(
-                        moment,
+                        model,
                         service,
                         health,
                         task,
                         slot.map(SlotHealth::times).orElse(1L)));
     }
 
-    private static Diagnosis of(PageModel moment, Service service, ServiceHealth health, Task task, long times) {
-        ClusterState state = moment.state();
+    private static Diagnosis of(PageModel model, Service service, ServiceHealth health, Task task, long times) {
+        ClusterState state = model.state();
         String node = SlotView.hostname(state, task.getNodeId());
 
-        String age = new Age(Timestamps.instant(task.getStatus().getTimestamp()), moment.now()).text();
+        String age = new Age(Timestamps.instant(task.getStatus().getTimestamp()), model.now()).text();
         return new Diagnosis(
                 task.getId(),
                 (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)
                         + ", ended " + age + " ago",
                 Words.begun(ExitTexts.how(state, task))
                         + (times > 1
-                                ? ", " + times + " times since " + new Age(health.since(), moment.now()).clock()
+                                ? ", " + times + " times since " + new Age(health.since(), model.now()).clock()
                                 : "")
                         + ".",
                 hint(state, service, health));
@@ -65,7 +65,7 @@ public record Diagnosis(String task, String where, String what, String hint) {
                 .filter(ServiceVersion::getCurrent)
                 .filter(version -> !Timestamps.instant(version.getCreatedAt()).isAfter(health.since()))
                 .findFirst()
-                .map(version -> RevisionChanges.says(
+                .map(version -> RevisionChanges.text(
                         version.getRevision(),
                         version.getChangesList().stream()
                                 .map(FieldChange::getField)

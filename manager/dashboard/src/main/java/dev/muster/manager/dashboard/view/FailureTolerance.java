@@ -169,7 +169,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
     }
 
     /** @param again whether something has failed already */
-    String says(boolean again) {
+    String text(boolean again) {
         return switch (kind) {
             case NOTHING -> again ? "One more node may fail." : "If one node fails, its tasks can run on the others.";
             case PINNED -> "If " + node + " fails, " + service + " has nowhere to go.";

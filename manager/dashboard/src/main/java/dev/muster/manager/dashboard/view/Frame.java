@@ -13,7 +13,7 @@ import java.time.Instant;
  * @param services the number of services that need attention
  * @param nodes the number of nodes that are down
  * @param hasAccounts whether anybody can sign in with a password
- * @param standing how reliable the page's data is
+ * @param freshness how reliable the page's data is
  */
 public record Frame(
         String cluster,
@@ -24,17 +24,18 @@ public record Frame(
         long services,
         long nodes,
         boolean hasAccounts,
-        Summary say,
-        Freshness standing) {
+        Summary summary,
+        Freshness freshness) {
 
     /** Whether the reader's role includes another. */
     public boolean may(UserRole other) {
         return role.includes(other);
     }
 
-    public static Frame of(PageModel moment, String page, String host, UserRole role, Summary say, Freshness standing) {
-        ClusterState state = moment.state();
-        Instant now = moment.now();
+    public static Frame of(
+            PageModel model, String page, String host, UserRole role, Summary summary, Freshness freshness) {
+        ClusterState state = model.state();
+        Instant now = model.now();
         String name = state.cluster()
                 .map(cluster -> cluster.getSpec().getAnnotations().getName())
                 .filter(text -> !text.isEmpty() && !text.equals("default"))
@@ -43,29 +44,31 @@ public record Frame(
                 name,
                 page,
                 host,
-                new Age(standing.asOf().orElse(now), now),
+                new Age(freshness.asOf().orElse(now), now),
                 role,
-                moment.services().stream()
+                model.services().stream()
                         .filter(service -> service.mark().isTrouble())
                         .count(),
                 state.nodes().values().stream()
                         .filter(node -> Nodes.mark(node).isTrouble())
                         .count(),
                 state.users().values().stream().anyMatch(MetricsTokens::isPerson),
-                standing.say()
-                        .map(outage -> page.isEmpty() || page.equals("health") ? outage : dated(say, standing, now))
-                        .orElse(say),
-                standing);
+                freshness
+                        .summary()
+                        .map(outage ->
+                                page.isEmpty() || page.equals("health") ? outage : dated(summary, freshness, now))
+                        .orElse(summary),
+                freshness);
     }
 
     /** Old data must not read as good news of the present. */
-    private static Summary dated(Summary say, Freshness standing, Instant now) {
-        return say.mark() == Mark.OK
+    private static Summary dated(Summary summary, Freshness freshness, Instant now) {
+        return summary.mark() == Mark.OK
                 ? new Summary(
                         Mark.NOT,
-                        "As of " + new Age(standing.asOf().orElse(now), now).clock() + ": " + say.sentence(),
-                        say.more(),
-                        say.title())
-                : say;
+                        "As of " + new Age(freshness.asOf().orElse(now), now).clock() + ": " + summary.sentence(),
+                        summary.more(),
+                        summary.title())
+                : summary;
     }
 }

@@ -17,12 +17,12 @@ import java.util.Set;
  * @param closed whether changes are impossible now
  * @param others where the other managers serve the dashboard
  */
-public record Freshness(Mark mark, String sentence, String more, boolean closed, List<Door> others, Contact contact) {
+public record Freshness(Mark mark, String sentence, String more, boolean closed, List<Peer> others, Contact contact) {
     /** An election is usually over within this time, and need not be shown. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
     /** The dashboard of another manager. */
-    public record Door(String name, String address) {}
+    public record Peer(String name, String address) {}
 
     /**
      * A manager's contact with the other managers.
@@ -43,7 +43,7 @@ public record Freshness(Mark mark, String sentence, String more, boolean closed,
     }
 
     public static Freshness of(ClusterState state, Contact contact, Instant now) {
-        List<Door> others = others(state, contact.node());
+        List<Peer> others = others(state, contact.node());
         if (contact.leaderless()
                 .filter(since -> !now.isBefore(since.plus(ELECTION)))
                 .isEmpty()) {
@@ -63,10 +63,10 @@ public record Freshness(Mark mark, String sentence, String more, boolean closed,
         } else {
             sentence = "This manager has no part in decisions yet. What you see may be old.";
         }
-        String look = contact.answering() == 1 && !others.isEmpty()
+        String advice = contact.answering() == 1 && !others.isEmpty()
                 ? "Look at the other managers first. If their dashboards are as usual, only this manager is cut off. "
                 : "";
-        return new Freshness(Mark.BAD, sentence, look + Words.sentence(contact.outage()), true, others, contact);
+        return new Freshness(Mark.BAD, sentence, advice + Words.sentence(contact.outage()), true, others, contact);
     }
 
     /** The time of the data on a page, if it is old. */
@@ -75,7 +75,7 @@ public record Freshness(Mark mark, String sentence, String more, boolean closed,
     }
 
     /** The summary of the whole cluster while the data is old: the managers are all that is known. */
-    Optional<Summary> say() {
+    Optional<Summary> summary() {
         return asOf().map(_ -> new Summary(
                 Mark.BAD,
                 contact.answering() == 0
@@ -86,17 +86,17 @@ public record Freshness(Mark mark, String sentence, String more, boolean closed,
                 "no majority"));
     }
 
-    private static List<Door> others(ClusterState state, String self) {
+    private static List<Peer> others(ClusterState state, String self) {
         return state.managers().values().stream()
                 .filter(node -> !node.getId().equals(self)
                         && !node.getDescription().getDashboard().isEmpty())
-                .map(Freshness::door)
-                .sorted(Comparator.comparing(Door::name).thenComparing(Door::address))
+                .map(Freshness::peer)
+                .sorted(Comparator.comparing(Peer::name).thenComparing(Peer::address))
                 .toList();
     }
 
-    private static Door door(Node node) {
-        return new Door(
+    private static Peer peer(Node node) {
+        return new Peer(
                 node.getDescription().getHostname(),
                 "https://" + node.getDescription().getDashboard());
     }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param fields that each form sends: which version of the cluster's settings was shown
  */
 public record HealthView(
-        Summary say,
+        Summary summary,
         List<Manager> managers,
         List<Certificate> certificates,
         List<ServiceView.Fact> facts,
@@ -30,23 +30,24 @@ public record HealthView(
     private static final int MAX_CERTIFICATES = 4;
 
     /** A manager, and the disk that its log needs. */
-    public record Manager(String id, String name, Mark mark, String says, String address, String version, Meter disk) {}
+    public record Manager(
+            String id, String name, Mark mark, String status, String address, String version, Meter disk) {}
 
     public record Certificate(String name, Mark mark, Age end) {}
 
-    public static HealthView of(PageModel moment, Freshness standing) {
-        ClusterState state = moment.state();
+    public static HealthView of(PageModel model, Freshness freshness) {
+        ClusterState state = model.state();
         List<Manager> managers = state.managers().values().stream()
                 .sorted(Comparator.comparing((Node node) -> answers(node))
                         .thenComparing(node -> !node.getManagerStatus().getLeader())
                         .thenComparing(node -> node.getDescription().getHostname()))
-                .map(node -> manager(moment, node, standing))
+                .map(node -> manager(model, node, freshness))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
         return new HealthView(
-                say(state),
+                summary(state),
                 managers,
-                certificates(moment, cluster),
+                certificates(model, cluster),
                 facts(cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
                 ClusterSettingsView.of(ClusterSettings.inForce(cluster)),
                 Map.of("version", Long.toString(cluster.getMeta().getVersion())));
@@ -63,35 +64,36 @@ public record HealthView(
         return node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE;
     }
 
-    private static Manager manager(PageModel moment, Node node, Freshness standing) {
+    private static Manager manager(PageModel model, Node node, Freshness freshness) {
         // Without a majority, nobody can store that a manager has stopped answering.
-        boolean answers = standing.closed()
-                ? standing.contact().answering() > 0
-                        && !standing.contact()
+        boolean answers = freshness.closed()
+                ? freshness.contact().answering() > 0
+                        && !freshness
+                                .contact()
                                 .silent()
                                 .contains(node.getManagerStatus().getRaftMemberId())
                 : answers(node);
-        String says = standing.closed()
+        String status = freshness.closed()
                 ? "answers, without a leader"
                 : node.getManagerStatus().getLeader() ? "leads" : "follows";
         return new Manager(
                 node.getId(),
                 node.getDescription().getHostname(),
-                !answers ? Mark.BAD : standing.closed() ? Mark.WARN : Mark.OK,
-                answers ? says : "does not answer",
+                !answers ? Mark.BAD : freshness.closed() ? Mark.WARN : Mark.OK,
+                answers ? status : "does not answer",
                 node.getManagerStatus().getAddress(),
                 node.getDescription().getEngineVersion(),
-                Meter.of(moment.state(), moment.usage(), node).disk());
+                Meter.of(model.state(), model.usage(), node).disk());
     }
 
-    private static List<Certificate> certificates(PageModel moment, Cluster cluster) {
+    private static List<Certificate> certificates(PageModel model, Cluster cluster) {
         List<Certificate> certificates = new ArrayList<>();
-        root(moment, cluster).ifPresent(certificates::add);
-        moment.state().nodes().values().stream()
-                .flatMap(node -> Nodes.certificateEnd(node, moment.now()).stream()
+        root(model, cluster).ifPresent(certificates::add);
+        model.state().nodes().values().stream()
+                .flatMap(node -> Nodes.certificateEnd(node, model.now()).stream()
                         .map(end -> new Certificate(
                                 node.getDescription().getHostname(),
-                                Nodes.endsSoon(moment.state(), end) ? Mark.WARN : Mark.OK,
+                                Nodes.endsSoon(model.state(), end) ? Mark.WARN : Mark.OK,
                                 end)))
                 .sorted(Comparator.comparing(certificate -> certificate.end().at()))
                 .limit(MAX_CERTIFICATES)
@@ -99,21 +101,21 @@ public record HealthView(
         return certificates;
     }
 
-    private static Optional<Certificate> root(PageModel moment, Cluster cluster) {
+    private static Optional<Certificate> root(PageModel model, Cluster cluster) {
         try {
             return Pem.readCertificates(cluster.getRootCa().getCertificatePem().toByteArray()).stream()
                     .findFirst()
                     .map(root -> new Certificate(
                             "root of the cluster",
                             cluster.getRootCa().hasRotation() ? Mark.RUN : Mark.OK,
-                            new Age(root.getNotAfter().toInstant(), moment.now())));
+                            new Age(root.getNotAfter().toInstant(), model.now())));
         } catch (PkiFailure _) {
             // A cluster that is still being created has none.
             return Optional.empty();
         }
     }
 
-    private static Summary say(ClusterState state) {
+    private static Summary summary(ClusterState state) {
         int all = state.managers().size();
         long answering = Overview.answering(state);
         long mayFail = answering - (all / 2 + 1);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param lines the address from which the browser reads the lines; empty if there is nothing to read
  */
 public record LogsView(
-        Summary say,
+        Summary summary,
         LogSearch question,
         List<Chip> chips,
         List<String> services,
@@ -45,16 +45,16 @@ public record LogsView(
         return !lines.isEmpty() && question.until().isEmpty();
     }
 
-    public static LogsView of(PageModel moment, LogSearch question, boolean wrap, boolean times) {
-        ClusterState state = moment.state();
+    public static LogsView of(PageModel model, LogSearch question, boolean wrap, boolean times) {
+        ClusterState state = model.state();
         Optional<String> unknown = unknown(state, question);
-        String problem = question.problem(moment.now()).orElse("");
+        String problem = question.problem(model.now()).orElse("");
         boolean readable = !question.isEmpty() && unknown.isEmpty() && problem.isEmpty();
         return new LogsView(
-                say(question, unknown),
+                summary(question, unknown),
                 question,
-                chips(question, looks(wrap, times)),
-                moment.services().stream()
+                chips(question, displayOptions(wrap, times)),
+                model.services().stream()
                         .map(ServiceHealth::name)
                         .sorted()
                         .limit(MAX_CHOICES)
@@ -75,7 +75,7 @@ public record LogsView(
                         : "");
     }
 
-    private static List<LogSearch.Field> looks(boolean wrap, boolean times) {
+    private static List<LogSearch.Field> displayOptions(boolean wrap, boolean times) {
         var fields = new ArrayList<LogSearch.Field>();
         if (!wrap) {
             fields.add(new LogSearch.Field("wrap", "off"));
@@ -86,9 +86,9 @@ public record LogsView(
         return fields;
     }
 
-    private static List<Chip> chips(LogSearch question, List<LogSearch.Field> looks) {
+    private static List<Chip> chips(LogSearch question, List<LogSearch.Field> displayOptions) {
         var all = new ArrayList<>(question.fields());
-        all.addAll(looks);
+        all.addAll(displayOptions);
         return question.filters().stream()
                 .map(field -> new Chip(
                         field,
@@ -99,7 +99,7 @@ public record LogsView(
                 .toList();
     }
 
-    private static Summary say(LogSearch question, Optional<String> unknown) {
+    private static Summary summary(LogSearch question, Optional<String> unknown) {
         if (question.isEmpty()) {
             return new Summary(Mark.NOT, "Whose lines do you want to read?", "", "logs");
         }
@@ -109,11 +109,11 @@ public record LogsView(
         var who = Stream.concat(question.services().stream(), question.tasks().stream())
                 .toList();
         String subject = who.isEmpty() ? "the tasks" : Words.list(who);
-        String place = question.nodes().isEmpty() ? "" : " on " + Words.list(question.nodes());
+        String location = question.nodes().isEmpty() ? "" : " on " + Words.list(question.nodes());
         String verb = who.size() == 1 ? " says" : " say";
         return question.words().isEmpty()
-                ? new Summary(Mark.OK, "What " + subject + place + verb + ".", "", "logs")
-                : new Summary(Mark.OK, "Lines of " + subject + place + " " + question.words() + ".", "", "logs");
+                ? new Summary(Mark.OK, "What " + subject + location + verb + ".", "", "logs")
+                : new Summary(Mark.OK, "Lines of " + subject + location + " " + question.words() + ".", "", "logs");
     }
 
     /** The first name in the query that matches no object. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A network's page: its members and their addresses. Pure. */
 public record NetworkView(
-        Summary say,
+        Summary summary,
         NetworksView.Row network,
         Map<String, String> fields,
         List<Member> members,
@@ -29,28 +29,28 @@ public record NetworkView(
     public record Member(String service, String address, long tasks) {}
 
     /** Empty if there is no such network. */
-    public static Optional<NetworkView> of(PageModel moment, String nameOrId) {
-        return moment.state()
+    public static Optional<NetworkView> of(PageModel model, String nameOrId) {
+        return model.state()
                 .networkNamed(nameOrId)
-                .or(() -> moment.state().network(nameOrId))
+                .or(() -> model.state().network(nameOrId))
                 .filter(network -> !network.getPendingDelete())
-                .map(network -> of(moment, network));
+                .map(network -> of(model, network));
     }
 
-    private static NetworkView of(PageModel moment, Network network) {
-        ClusterState state = moment.state();
+    private static NetworkView of(PageModel model, Network network) {
+        ClusterState state = model.state();
         var row = NetworksView.row(state, network);
         return new NetworkView(
-                say(row),
+                summary(row),
                 row,
                 Map.of(
                         "id", network.getId(),
                         "version", Long.toString(network.getMeta().getVersion())),
                 members(state, network),
-                facts(moment, network));
+                facts(model, network));
     }
 
-    private static Summary say(NetworksView.Row row) {
+    private static Summary summary(NetworksView.Row row) {
         if (!row.error().isEmpty()) {
             return new Summary(Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), row.name());
         }
@@ -84,9 +84,9 @@ public record NetworkView(
                 .orElse("");
     }
 
-    private static List<ServiceView.Fact> facts(PageModel moment, Network network) {
+    private static List<ServiceView.Fact> facts(PageModel model, Network network) {
         var config = network.getIpam().getConfigsList().stream().findFirst();
-        var age = new Age(Timestamps.instant(network.getMeta().getCreatedAt()), moment.now());
+        var age = new Age(Timestamps.instant(network.getMeta().getCreatedAt()), model.now());
         return Stream.of(
                         new ServiceView.Fact("id", network.getId()),
                         new ServiceView.Fact(
@@ -102,7 +102,7 @@ public record NetworkView(
                                 network.getSpec()
                                         .getAnnotations()
                                         .getLabelsOrDefault("com.docker.stack.namespace", "")),
-                        new ServiceView.Fact("created", age.moment()))
+                        new ServiceView.Fact("created", age.dateTime()))
                 .filter(fact -> !fact.value().isBlank())
                 .toList();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of networks: which services can reach each other, and whether addresses are running out. Pure. */
-public record NetworksView(Summary say, Page<Row> networks) {
+public record NetworksView(Summary summary, Page<Row> networks) {
 
     /**
      * A network.
@@ -58,7 +58,7 @@ public record NetworksView(Summary say, Page<Row> networks) {
                         .thenComparing(Row::name))
                 .toList();
         return new NetworksView(
-                say(rows),
+                summary(rows),
                 Page.of(
                         rows,
                         row -> String.join(
@@ -107,7 +107,7 @@ public record NetworksView(Summary say, Page<Row> networks) {
                         .collect(Collectors.joining(", "));
     }
 
-    private static Summary say(List<Row> rows) {
+    private static Summary summary(List<Row> rows) {
         List<String> unused = rows.stream().filter(Row::removes).map(Row::name).toList();
         return rows.stream()
                 .filter(row -> row.mark().isTrouble())

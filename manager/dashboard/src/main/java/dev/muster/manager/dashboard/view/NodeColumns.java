@@ -17,24 +17,24 @@ import org.jspecify.annotations.Nullable;
  * The overview of a large cluster: a column for each node, a dot for each task, problems on the left.
  *
  * @param zones a single unnamed zone if nodes are not grouped
- * @param tasksInADot how many healthy tasks one dot stands for; a problem always has its own dot
+ * @param tasksPerDot how many healthy tasks one dot stands for; a problem always has its own dot
  * @param more nodes that have no column
  * @param names service names, indexed by the dots' numbers; empty if a dot stands for several tasks
- * @param lit the highlighted service and its number of tasks; empty if there is none
+ * @param highlighted the highlighted service and its number of tasks; empty if there is none
  */
-public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<String> names, String lit) {
+public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<String> names, String highlighted) {
     private static final int MAX_NODES = 400;
     private static final int MAX_DOTS = 3500;
-    private static final int HIGHEST = 40;
+    private static final int MAX_HEIGHT = 40;
 
-    public record Zone(String name, String trouble, String says, List<NodeColumn> towers) {}
+    public record Zone(String name, String trouble, String description, List<NodeColumn> columns) {}
 
     /**
      * A node as a column.
      *
-     * @param well dots for tasks that run
+     * @param healthy dots for tasks that run
      */
-    public record NodeColumn(String node, Mark mark, String title, List<Dot> troubled, List<Dot> well) {}
+    public record NodeColumn(String node, Mark mark, String title, List<Dot> troubled, List<Dot> healthy) {}
 
     /**
      * A task, or several that run.
@@ -50,15 +50,15 @@ public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<Stri
     }
 
     /** One thread, for one page. */
-    private record Making(PageModel moment, int inADot, String lit, Map<String, Integer> numbers) {
+    private record Layout(PageModel model, int tasksPerDot, String highlighted, Map<String, Integer> numbers) {
         int number(Task task) {
-            return inADot > 1 ? -1 : numbers.computeIfAbsent(task.getServiceName(), _ -> numbers.size());
+            return tasksPerDot > 1 ? -1 : numbers.computeIfAbsent(task.getServiceName(), _ -> numbers.size());
         }
     }
 
-    /** @param lit the name of a service to highlight; empty for none */
-    static NodeColumns of(PageModel moment, Grouping grouping, String lit) {
-        ClusterState state = moment.state();
+    /** @param highlighted the name of a service to highlight; empty for none */
+    static NodeColumns of(PageModel model, Grouping grouping, String highlighted) {
+        ClusterState state = model.state();
         List<Node> nodes = state.nodes().values().stream()
                 .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
                         .thenComparingInt(node -> -state.load(node.getId()).activeTasks())
@@ -68,7 +68,7 @@ public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<Stri
         int tasks = shown.stream()
                 .mapToInt(node -> state.load(node.getId()).activeTasks())
                 .sum();
-        var making = new Making(moment, tasks > MAX_DOTS ? 10 : 1, lit, new HashMap<>());
+        var layout = new Layout(model, tasks > MAX_DOTS ? 10 : 1, highlighted, new HashMap<>());
         Map<String, List<Node>> groups = new TreeMap<>();
         shown.forEach(node -> groups.computeIfAbsent(grouping.of(node), _ -> new ArrayList<>())
                 .add(node));
@@ -77,27 +77,31 @@ public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<Stri
                 all.computeIfAbsent(grouping.of(node), _ -> new ArrayList<>()).add(node));
         List<Zone> zones = groups.entrySet().stream()
                 .map(group -> zone(
-                        making,
+                        layout,
                         grouping.name(group.getKey()),
                         group.getValue(),
                         all.getOrDefault(group.getKey(), List.of())))
                 .toList();
-        String[] names = new String[making.numbers().size()];
-        making.numbers().forEach((name, number) -> names[number] = name);
+        String[] names = new String[layout.numbers().size()];
+        layout.numbers().forEach((name, number) -> names[number] = name);
         return new NodeColumns(
-                zones, making.inADot(), nodes.size() - shown.size(), List.of(names), litSays(moment, lit));
+                zones,
+                layout.tasksPerDot(),
+                nodes.size() - shown.size(),
+                List.of(names),
+                highlightText(model, highlighted));
     }
 
-    private static String litSays(PageModel moment, String lit) {
-        return moment.services().stream()
-                .filter(service -> service.name().equals(lit))
-                .map(service -> lit + ": " + Words.count(service.running(), "task", "tasks"))
+    private static String highlightText(PageModel model, String highlighted) {
+        return model.services().stream()
+                .filter(service -> service.name().equals(highlighted))
+                .map(service -> highlighted + ": " + Words.count(service.running(), "task", "tasks"))
                 .findFirst()
                 .orElse("");
     }
 
-    private static Zone zone(Making making, String name, List<Node> shown, List<Node> all) {
-        ClusterState state = making.moment().state();
+    private static Zone zone(Layout layout, String name, List<Node> shown, List<Node> all) {
+        ClusterState state = layout.model().state();
         long down = all.stream().filter(node -> Nodes.mark(node).isTrouble()).count();
         int tasks = all.stream()
                 .mapToInt(node -> state.load(node.getId()).activeTasks())
@@ -105,17 +109,17 @@ public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<Stri
         return new Zone(
                 name,
                 down == 0 ? "" : down + " of " + all.size() + " down",
-                Words.count(tasks, "task", "tasks") + use(making.moment(), all),
-                shown.stream().map(node -> tower(making, node)).toList());
+                Words.count(tasks, "task", "tasks") + use(layout.model(), all),
+                shown.stream().map(node -> column(layout, node)).toList());
     }
 
-    private static String use(PageModel moment, List<Node> nodes) {
+    private static String use(PageModel model, List<Node> nodes) {
         long cpu = 0;
         long cpus = 0;
         long memory = 0;
         long memories = 0;
         for (Node node : nodes) {
-            NodeUsage uses = moment.usage().node(node.getId()).orElse(NodeUsage.getDefaultInstance());
+            NodeUsage uses = model.usage().node(node.getId()).orElse(NodeUsage.getDefaultInstance());
             if (uses.getMemoryKib() > 0) {
                 cpu += uses.getCpuPercent() * 10_000_000L;
                 cpus += node.getDescription().getResources().getNanoCpus();
@@ -128,38 +132,38 @@ public record NodeColumns(List<Zone> zones, int tasksInADot, int more, List<Stri
                 : ", CPU " + Meter.percent(cpu, cpus) + " %, memory " + Meter.percent(memory, memories) + " %";
     }
 
-    private static NodeColumn tower(Making making, Node node) {
-        ClusterState state = making.moment().state();
+    private static NodeColumn column(Layout layout, Node node) {
+        ClusterState state = layout.model().state();
         List<Dot> troubled = new ArrayList<>();
-        List<Dot> well = new ArrayList<>();
+        List<Dot> healthy = new ArrayList<>();
         int others = 0;
         for (Task task : state.tasksByNode(node.getId()).values()) {
             if (!TaskStates.active(task)) {
                 continue;
             }
-            boolean same = task.getServiceName().equals(making.lit());
+            boolean same = task.getServiceName().equals(layout.highlighted());
             Mark mark = TaskGrid.dot(task).mark();
             if (mark != Mark.OK) {
-                troubled.add(new Dot(mark, making.number(task), same));
-            } else if (same || making.inADot() == 1) {
-                well.add(new Dot(mark, making.number(task), same));
+                troubled.add(new Dot(mark, layout.number(task), same));
+            } else if (same || layout.tasksPerDot() == 1) {
+                healthy.add(new Dot(mark, layout.number(task), same));
             } else {
                 others++;
             }
         }
-        for (int dot = 0; dot < (others + making.inADot() - 1) / making.inADot(); dot++) {
-            well.add(new Dot(Mark.OK, -1, false));
+        for (int dot = 0; dot < (others + layout.tasksPerDot() - 1) / layout.tasksPerDot(); dot++) {
+            healthy.add(new Dot(Mark.OK, -1, false));
         }
         String name = node.getDescription().getHostname();
-        int running = well.size() - (others + making.inADot() - 1) / making.inADot() + others;
+        int running = healthy.size() - (others + layout.tasksPerDot() - 1) / layout.tasksPerDot() + others;
         return new NodeColumn(
                 name,
                 Nodes.mark(node),
-                name + " is " + Nodes.says(node) + ", " + Words.count(running, "task runs", "tasks run"),
-                troubled.stream().limit(HIGHEST).toList(),
-                well.stream()
+                name + " is " + Nodes.status(node) + ", " + Words.count(running, "task runs", "tasks run"),
+                troubled.stream().limit(MAX_HEIGHT).toList(),
+                healthy.stream()
                         .sorted(Comparator.comparing(dot -> !dot.same()))
-                        .limit(HIGHEST)
+                        .limit(MAX_HEIGHT)
                         .toList());
     }
 }

@@ -35,7 +35,7 @@ public final class NodeEvents {
                 Nodes.since(node, now),
                 Nodes.mark(node).isTrouble() ? Nodes.mark(node) : Mark.OK,
                 node.getDescription().getHostname()
-                        + (Nodes.mark(node).isTrouble() ? " is " + Nodes.says(node) : " is connected"),
+                        + (Nodes.mark(node).isTrouble() ? " is " + Nodes.status(node) : " is connected"),
                 ""));
         state.tasksByNode(node.getId()).values().stream()
                 .flatMap(task -> of(state, task, now).stream())
@@ -92,7 +92,7 @@ public final class NodeEvents {
                                 same.getFirst().mark(),
                                 same.getFirst().text(),
                                 same.size() + " times since "
-                                        + same.getLast().age().moment()))
+                                        + same.getLast().age().dateTime()))
                 .toList();
     }
 }

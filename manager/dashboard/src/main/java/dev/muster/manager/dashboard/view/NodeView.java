@@ -25,10 +25,10 @@ import java.util.stream.Stream;
  * @param more the number of tasks that are not shown
  */
 public record NodeView(
-        Summary say,
+        Summary summary,
         String name,
         String reference,
-        Acts acts,
+        Actions actions,
         Drain drain,
         List<Task> tasks,
         int more,
@@ -39,7 +39,7 @@ public record NodeView(
     private static final int MAX_TASKS = 200;
     private static final long NANOS = 1_000_000_000;
 
-    public record Task(String service, String place, Mark mark, String state, Age age) {}
+    public record Task(String service, String slot, Mark mark, String state, Age age) {}
 
     /** A resource: the amounts used, reserved and available in total. */
     public record Resource(String name, Meter meter, String reserved, String all) {}
@@ -55,7 +55,7 @@ public record NodeView(
      * @param managers the effect of one manager more, or one less
      * @param down whether it can be removed as it is
      */
-    public record Acts(
+    public record Actions(
             Map<String, String> fields, String availability, boolean manager, String managers, boolean down) {
 
         public Map<String, String> with(String name, String value) {
@@ -70,16 +70,16 @@ public record NodeView(
      *
      * @param audit whether to show who has changed it
      */
-    public static Optional<NodeView> of(PageModel moment, String nameOrId, boolean audit) {
-        var called = moment.state().nodesCalled(nameOrId);
-        return moment.state()
+    public static Optional<NodeView> of(PageModel model, String nameOrId, boolean audit) {
+        var called = model.state().nodesCalled(nameOrId);
+        return model.state()
                 .node(nameOrId)
                 .or(() -> called.size() == 1 ? called.values().stream().findFirst() : Optional.empty())
-                .map(node -> of(moment, node, audit));
+                .map(node -> of(model, node, audit));
     }
 
-    private static NodeView of(PageModel moment, Node node, boolean audit) {
-        ClusterState state = moment.state();
+    private static NodeView of(PageModel model, Node node, boolean audit) {
+        ClusterState state = model.state();
         List<Task> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
                 .map(task -> new Task(
@@ -87,31 +87,31 @@ public record NodeView(
                         task.getSlot() == 0 ? "" : Long.toString(task.getSlot()),
                         TaskGrid.dot(task).mark(),
                         TaskGrid.dot(task).word(),
-                        new Age(Timestamps.instant(task.getStatus().getTimestamp()), moment.now())))
+                        new Age(Timestamps.instant(task.getStatus().getTimestamp()), model.now())))
                 .sorted(Comparator.comparing((Task task) -> task.mark() == Mark.OK)
                         .thenComparing(Task::service))
                 .toList();
-        Acts acts = acts(state, node);
+        Actions actions = actions(state, node);
         return new NodeView(
-                say(moment, node, tasks.size()),
+                summary(model, node, tasks.size()),
                 node.getDescription().getHostname(),
                 Nodes.reference(state, node),
-                acts,
+                actions,
                 Drain.of(state, node),
                 tasks.stream().limit(MAX_TASKS).toList(),
                 Math.max(0, tasks.size() - MAX_TASKS),
-                resources(moment, node),
+                resources(model, node),
                 node.getSpec().getAnnotations().getLabelsMap().keySet().stream()
                         .sorted()
                         .map(key -> new Label(
                                 key + "=" + node.getSpec().getAnnotations().getLabelsOrThrow(key),
-                                acts.with("key", key)))
+                                actions.with("key", key)))
                         .toList(),
-                NodeEvents.of(state, node, moment.now(), audit),
-                facts(moment, node));
+                NodeEvents.of(state, node, model.now(), audit),
+                facts(model, node));
     }
 
-    private static Summary say(PageModel moment, Node node, int tasks) {
+    private static Summary summary(PageModel model, Node node, int tasks) {
         String name = node.getDescription().getHostname();
         boolean trouble = Nodes.mark(node).isTrouble();
         String there = Words.count(tasks, "task is", "tasks are") + " there.";
@@ -121,20 +121,20 @@ public record NodeView(
         }
         return new Summary(
                 Nodes.mark(node),
-                name + " is " + Nodes.says(node)
-                        + (trouble ? " since " + Nodes.since(node, moment.now()).moment() : "") + ".",
+                name + " is " + Nodes.status(node)
+                        + (trouble ? " since " + Nodes.since(node, model.now()).dateTime() : "") + ".",
                 trouble ? Nodes.reason(node) + " " + there : there,
                 name);
     }
 
-    private static Acts acts(ClusterState state, Node node) {
+    private static Actions actions(ClusterState state, Node node) {
         boolean manager = node.getSpec().getRole() == NodeRole.ROLE_MANAGER;
         long managers = state.nodes().values().stream()
                 .filter(one -> one.getSpec().getRole() == NodeRole.ROLE_MANAGER)
                 .count();
         long then = managers + (manager ? -1 : 1);
         long mayFail = (then - 1) / 2;
-        return new Acts(
+        return new Actions(
                 Map.of(
                         "id",
                         node.getId(),
@@ -148,12 +148,12 @@ public record NodeView(
                 node.getStatus().getState() != NodeState.NODE_READY);
     }
 
-    private static List<Resource> resources(PageModel moment, Node node) {
+    private static List<Resource> resources(PageModel model, Node node) {
         var has = node.getDescription().getResources();
-        var load = moment.state().load(node.getId());
-        var meter = Meter.of(moment.state(), moment.usage(), node);
+        var load = model.state().load(node.getId());
+        var meter = Meter.of(model.state(), model.usage(), node);
         long disk =
-                moment.usage().node(node.getId()).map(NodeUsage::getDiskSizeMib).orElse(0L);
+                model.usage().node(node.getId()).map(NodeUsage::getDiskSizeMib).orElse(0L);
         return List.of(
                 new Resource("CPU", meter.cpu(), cpus(load.nanoCpus()), cpus(has.getNanoCpus())),
                 new Resource(
@@ -168,10 +168,10 @@ public record NodeView(
                 .toPlainString();
     }
 
-    private static List<ServiceView.Fact> facts(PageModel moment, Node node) {
+    private static List<ServiceView.Fact> facts(PageModel model, Node node) {
         NodeDescription description = node.getDescription();
-        String certificate = Nodes.certificateEnd(node, moment.now())
-                .map(end -> end.ends() + ", on " + end.moment())
+        String certificate = Nodes.certificateEnd(node, model.now())
+                .map(end -> end.ends() + ", on " + end.dateTime())
                 .orElse("");
         return Stream.of(
                         new ServiceView.Fact("id", node.getId()),

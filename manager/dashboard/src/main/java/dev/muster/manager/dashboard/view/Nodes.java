@@ -45,7 +45,7 @@ final class Nodes {
         };
     }
 
-    static String says(Node node) {
+    static String status(Node node) {
         NodeState state = node.getStatus().getState();
         if (state != NodeState.NODE_READY) {
             return state == NodeState.NODE_DOWN ? "down" : "not connected";

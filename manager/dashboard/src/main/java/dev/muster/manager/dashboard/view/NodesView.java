@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The list of nodes, which shows the hosts that have problems. Pure. */
-public record NodesView(Summary say, Page<Row> nodes) {
+public record NodesView(Summary summary, Page<Row> nodes) {
 
     /**
      * A node.
@@ -20,7 +20,7 @@ public record NodesView(Summary say, Page<Row> nodes) {
             String id,
             String name,
             Mark mark,
-            String says,
+            String status,
             String more,
             String role,
             Meter.Host use,
@@ -28,32 +28,32 @@ public record NodesView(Summary say, Page<Row> nodes) {
             String labels,
             boolean drains) {}
 
-    public static NodesView of(PageModel moment, String filter, int page) {
-        List<Node> nodes = moment.state().nodes().values().stream()
+    public static NodesView of(PageModel model, String filter, int page) {
+        List<Node> nodes = model.state().nodes().values().stream()
                 .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
                         .thenComparing(node -> node.getDescription().getHostname()))
                 .toList();
-        List<Row> rows = nodes.stream().map(node -> row(moment, node)).toList();
+        List<Row> rows = nodes.stream().map(node -> row(model, node)).toList();
         return new NodesView(
-                say(nodes, moment.now()),
+                summary(nodes, model.now()),
                 Page.of(
                         rows,
-                        row -> String.join(" ", row.name(), row.says(), row.more(), row.role(), row.labels()),
+                        row -> String.join(" ", row.name(), row.status(), row.more(), row.role(), row.labels()),
                         filter,
                         page));
     }
 
-    private static Row row(PageModel moment, Node node) {
-        ClusterState state = moment.state();
+    private static Row row(PageModel model, Node node) {
+        ClusterState state = model.state();
         boolean leads = node.getManagerStatus().getLeader();
         return new Row(
                 node.getId(),
                 node.getDescription().getHostname(),
                 Nodes.mark(node),
-                Nodes.says(node) + (leads ? ", leads" : ""),
-                more(state, node, moment.now()),
+                Nodes.status(node) + (leads ? ", leads" : ""),
+                more(state, node, model.now()),
                 node.hasManagerStatus() ? "manager" : "worker",
-                Meter.of(state, moment.usage(), node),
+                Meter.of(state, model.usage(), node),
                 state.load(node.getId()).activeTasks(),
                 String.join(", ", Nodes.labels(node)),
                 node.getSpec().getAvailability() != Availability.AVAILABILITY_DRAIN);
@@ -73,7 +73,7 @@ public record NodesView(Summary say, Page<Row> nodes) {
                 .orElse("");
     }
 
-    private static Summary say(List<Node> nodes, Instant now) {
+    private static Summary summary(List<Node> nodes, Instant now) {
         List<Node> down =
                 nodes.stream().filter(node -> Nodes.mark(node).isTrouble()).toList();
         List<Node> off =
@@ -92,8 +92,8 @@ public record NodesView(Summary say, Page<Row> nodes) {
         return new Summary(
                 Mark.BAD,
                 down.size() == 1
-                        ? ready + " " + first.getDescription().getHostname() + " is " + Nodes.says(first) + " since "
-                                + Nodes.since(first, now).moment() + "."
+                        ? ready + " " + first.getDescription().getHostname() + " is " + Nodes.status(first) + " since "
+                                + Nodes.since(first, now).dateTime() + "."
                         : ready,
                 down.size() == 1 ? Nodes.reason(first) : names(down) + " do not answer.",
                 Words.count(down.size(), "node down", "nodes down"));

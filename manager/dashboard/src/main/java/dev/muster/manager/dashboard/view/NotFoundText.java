@@ -9,18 +9,18 @@ import java.util.List;
 public final class NotFoundText {
     private NotFoundText() {}
 
-    public static String service(PageModel moment, String name) {
-        String removed = moment.state().audit().values().stream()
+    public static String service(PageModel model, String name) {
+        String removed = model.state().audit().values().stream()
                 .filter(entry -> entry.getAction().startsWith("Remove"))
                 .filter(entry -> entry.getSubjectsList().stream()
                         .anyMatch(subject -> subject.getKind() == Kind.KIND_SERVICE
                                 && subject.getName().equals(name)))
                 .reduce((_, last) -> last)
                 .map(entry -> ": " + entry.getActor().getName() + " removed it at "
-                        + new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), moment.now()).clock())
+                        + new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), model.now()).clock())
                 .orElse("");
         String wanted = LetterCase.lower(name);
-        List<String> like = moment.services().stream()
+        List<String> like = model.services().stream()
                 .map(ServiceHealth::name)
                 .filter(other -> LetterCase.lower(other).contains(wanted) || wanted.contains(LetterCase.lower(other)))
                 .limit(3)

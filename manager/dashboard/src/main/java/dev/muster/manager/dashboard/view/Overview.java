@@ -21,15 +21,15 @@ import java.util.Set;
  * @param isEmpty whether there are no services yet
  */
 public record Overview(
-        Summary say,
+        Summary summary,
         List<Problem> problems,
         List<Update> updates,
-        Optional<TaskGrid> roll,
-        Optional<NodeColumns> towers,
+        Optional<TaskGrid> taskGrid,
+        Optional<NodeColumns> nodeColumns,
         List<String> groups,
         String tasks,
         String managers,
-        String standing,
+        String tolerance,
         Query query,
         List<String> unknown,
         boolean isEmpty) {
@@ -44,16 +44,16 @@ public record Overview(
     /** A rolling update. */
     public record Update(String service, String version, UpdateView view) {}
 
-    public static Overview of(PageModel moment, Query query) {
-        ClusterState state = moment.state();
-        List<Problem> problems = problems(moment);
+    public static Overview of(PageModel model, Query query) {
+        ClusterState state = model.state();
+        List<Problem> problems = problems(model);
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
         long running =
-                moment.services().stream().mapToLong(ServiceHealth::running).sum();
+                model.services().stream().mapToLong(ServiceHealth::running).sum();
         long desired =
-                moment.services().stream().mapToLong(ServiceHealth::desired).sum();
+                model.services().stream().mapToLong(ServiceHealth::desired).sum();
         long ready = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node) == Mark.OK)
                 .count();
@@ -61,44 +61,47 @@ public record Overview(
         if (!grouping.isKnown()) {
             unknown.add("group=" + grouping.by());
         }
-        String lit = query.text("service");
-        Summary say = ClusterHealth.of(moment).say();
+        String highlighted = query.text("service");
+        Summary summary = ClusterHealth.of(model).summary();
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD);
         return new Overview(
-                bad ? new Summary(Mark.BAD, say.sentence(), say.more(), say.title()) : say,
+                bad ? new Summary(Mark.BAD, summary.sentence(), summary.more(), summary.title()) : summary,
                 problems.stream().limit(MAX_PROBLEMS).toList(),
-                updates(moment),
-                small ? Optional.of(TaskGrid.of(moment, lit, !query.text("all").isEmpty())) : Optional.empty(),
-                small ? Optional.empty() : Optional.of(NodeColumns.of(moment, grouping, lit)),
+                updates(model),
+                small
+                        ? Optional.of(TaskGrid.of(
+                                model, highlighted, !query.text("all").isEmpty()))
+                        : Optional.empty(),
+                small ? Optional.empty() : Optional.of(NodeColumns.of(model, grouping, highlighted)),
                 small ? List.of() : Grouping.useful(state.nodes().values()),
                 running + " of " + desired + " run, " + ready + " of "
                         + Words.count(state.nodes().size(), "node ready", "nodes ready"),
                 managers(state),
-                standing(state),
+                tolerance(state),
                 query,
                 unknown,
-                moment.services().isEmpty());
+                model.services().isEmpty());
     }
 
-    private static List<Problem> problems(PageModel moment) {
-        List<Problem> problems = new ArrayList<>(nodes(moment));
-        moment.services().stream()
+    private static List<Problem> problems(PageModel model) {
+        List<Problem> problems = new ArrayList<>(nodes(model));
+        model.services().stream()
                 .filter(service -> service.mark().isTrouble())
-                .map(service -> service(moment, service))
+                .map(service -> service(model, service))
                 .forEach(problems::add);
         problems.sort(Comparator.comparing(problem -> problem.since().at()));
         return problems;
     }
 
-    private static Problem service(PageModel moment, ServiceHealth health) {
-        Service service = moment.state().service(health.id()).orElseThrow();
+    private static Problem service(PageModel model, ServiceHealth health) {
+        Service service = model.state().service(health.id()).orElseThrow();
         boolean fails = service.hasPreviousSpec()
-                && moment.state().tasksByService(health.id()).stream()
-                        .anyMatch(task -> ExitTexts.isFailure(moment.state(), task)
+                && model.state().tasksByService(health.id()).stream()
+                        .anyMatch(task -> ExitTexts.isFailure(model.state(), task)
                                 && task.getRevision() == service.getRevision());
         return new Problem(
-                new Age(health.since(), moment.now()),
+                new Age(health.since(), model.now()),
                 health.mark(),
                 health.name(),
                 "/services/" + health.name(),
@@ -108,16 +111,16 @@ public record Overview(
                 fails ? ServiceView.previous(service) : "");
     }
 
-    private static List<Problem> nodes(PageModel moment) {
-        ClusterState state = moment.state();
-        Instant now = moment.now();
+    private static List<Problem> nodes(PageModel model) {
+        ClusterState state = model.state();
+        Instant now = model.now();
         List<Problem> problems = new ArrayList<>();
         List<Node> down = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node).isTrouble())
                 .sorted(Comparator.comparing(node -> node.getDescription().getHostname()))
                 .toList();
         if (down.size() > MAX_NODES_APART) {
-            problems.add(together(moment, down));
+            problems.add(together(model, down));
         } else {
             down.forEach(node -> problems.add(down(node, now)));
         }
@@ -149,19 +152,19 @@ public record Overview(
                 Nodes.mark(node),
                 node.getDescription().getHostname(),
                 "/nodes/" + node.getId(),
-                "is " + Nodes.says(node),
+                "is " + Nodes.status(node),
                 Words.sentence(
                         node.getStatus().getMessage().isEmpty()
                                 ? "no sign of life since " + since.clock()
                                 : node.getStatus().getMessage()));
     }
 
-    private static Problem together(PageModel moment, List<Node> down) {
+    private static Problem together(PageModel model, List<Node> down) {
         Instant first = down.stream()
                 .map(node -> Timestamps.instant(node.getStatus().getSince()))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        var since = new Age(first, moment.now());
+        var since = new Age(first, model.now());
         List<String> names =
                 down.stream().map(node -> node.getDescription().getHostname()).toList();
         return new Problem(
@@ -171,18 +174,18 @@ public record Overview(
                 "/nodes?q=down",
                 "are down",
                 "The first one since " + since.clock() + ". "
-                        + SharedLabel.of(down, moment.state().nodes().values())
-                                .map(SharedLabel::says)
+                        + SharedLabel.of(down, model.state().nodes().values())
+                                .map(SharedLabel::text)
                                 .orElse(""));
     }
 
-    private static List<Update> updates(PageModel moment) {
-        return moment.services().stream()
+    private static List<Update> updates(PageModel model) {
+        return model.services().stream()
                 .filter(ServiceHealth::updating)
                 .limit(MAX_UPDATES)
                 .flatMap(health -> {
-                    Service service = moment.state().service(health.id()).orElseThrow();
-                    return UpdateView.of(moment, service).stream()
+                    Service service = model.state().service(health.id()).orElseThrow();
+                    return UpdateView.of(model, service).stream()
                             .map(view -> new Update(health.name(), change(service), view));
                 })
                 .toList();
@@ -207,7 +210,7 @@ public record Overview(
                 : answers + ". If one more fails, nothing can be changed until it is back.";
     }
 
-    private static String standing(ClusterState state) {
+    private static String tolerance(ClusterState state) {
         return state.managers().values().stream()
                 .filter(node -> node.getManagerStatus().getLeader())
                 .map(node -> node.getDescription().getHostname() + " leads.")

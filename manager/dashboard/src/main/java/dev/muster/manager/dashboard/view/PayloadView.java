@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param difference the difference from the previous version; empty if there is none
  */
 public record PayloadView(
-        Summary say,
+        Summary summary,
         String word,
         String name,
         Map<String, String> fields,
@@ -40,12 +40,12 @@ public record PayloadView(
     public record Version(long number, Age created, UsedBy users) {}
 
     /** Empty if there is none of that name. */
-    public static Optional<PayloadView> of(PageModel moment, Kind kind, String name) {
-        return Payload.named(moment.state(), kind, name).map(payload -> of(moment, payload));
+    public static Optional<PayloadView> of(PageModel model, Kind kind, String name) {
+        return Payload.named(model.state(), kind, name).map(payload -> of(model, payload));
     }
 
-    private static PayloadView of(PageModel moment, Payload payload) {
-        ClusterState state = moment.state();
+    private static PayloadView of(PageModel model, Payload payload) {
+        ClusterState state = model.state();
         String word = ObjectKey.word(payload.kind());
         List<Payload> earlier = payload.earlier(state);
         UsedBy users = payload.users(state);
@@ -74,7 +74,7 @@ public record PayloadView(
                 Stream.concat(Stream.of(payload), earlier.stream())
                         .map(version -> new Version(
                                 Math.max(1, version.version()),
-                                new Age(Timestamps.instant(version.meta().getCreatedAt()), moment.now()),
+                                new Age(Timestamps.instant(version.meta().getCreatedAt()), model.now()),
                                 UsedBy.of(state, version.key())))
                         .toList(),
                 facts(payload, text));

@@ -12,23 +12,23 @@ import java.util.List;
  *
  * @param word secret or config
  */
-public record PayloadsView(Summary say, String word, Page<Row> payloads) {
+public record PayloadsView(Summary summary, String word, Page<Row> payloads) {
 
     public record Row(String name, Age changed, long version, UsedBy users) {}
 
-    public static PayloadsView of(PageModel moment, Kind kind, String filter, int page) {
+    public static PayloadsView of(PageModel model, Kind kind, String filter, int page) {
         String word = ObjectKey.word(kind);
-        List<Row> rows = Payload.all(moment.state(), kind)
+        List<Row> rows = Payload.all(model.state(), kind)
                 .map(payload -> new Row(
                         payload.name(),
-                        new Age(Timestamps.instant(payload.meta().getCreatedAt()), moment.now()),
+                        new Age(Timestamps.instant(payload.meta().getCreatedAt()), model.now()),
                         Math.max(1, payload.version()),
-                        payload.users(moment.state())))
+                        payload.users(model.state())))
                 .sorted(Comparator.comparing(Row::name))
                 .toList();
         long unused = rows.stream().filter(row -> row.users().isNone()).count();
         String all = Words.count(rows.size(), word, word + "s");
-        Summary say = rows.isEmpty()
+        Summary summary = rows.isEmpty()
                 ? new Summary(Mark.NOT, "There are no " + word + "s yet.", "", word + "s")
                 : new Summary(
                         Mark.OK,
@@ -36,7 +36,9 @@ public record PayloadsView(Summary say, String word, Page<Row> payloads) {
                         "",
                         word + "s");
         return new PayloadsView(
-                say, word, Page.of(rows, row -> row.name() + " " + row.users().text(), filter, page));
+                summary,
+                word,
+                Page.of(rows, row -> row.name() + " " + row.users().text(), filter, page));
     }
 
     /** With a capital letter. */

@@ -30,7 +30,7 @@ final class RevisionChanges {
     private RevisionChanges() {}
 
     /** @param fields the names as in stack files; an empty list gives an empty text */
-    static String says(long revision, List<String> fields) {
+    static String text(long revision, List<String> fields) {
         if (fields.isEmpty()) {
             return "";
         }

@@ -20,20 +20,20 @@ public record RevisionView(
     private static final int MAX = 10;
 
     /** Newest first. Values that may be passwords are left out. */
-    static List<RevisionView> of(PageModel moment, Service service) {
-        return ServiceHistory.of(moment.state(), service, false).stream()
+    static List<RevisionView> of(PageModel model, Service service) {
+        return ServiceHistory.of(model.state(), service, false).stream()
                 .limit(MAX)
-                .map(version -> of(moment, service, version))
+                .map(version -> of(model, service, version))
                 .toList();
     }
 
-    private static RevisionView of(PageModel moment, Service service, ServiceVersion version) {
+    private static RevisionView of(PageModel model, Service service, ServiceVersion version) {
         Map<String, String> back = new TreeMap<>(ServiceView.fields(service));
         back.put("revision", Long.toString(version.getRevision()));
         return new RevisionView(
                 version.getRevision(),
                 version.getCurrent(),
-                new Age(Timestamps.instant(version.getCreatedAt()), moment.now()),
+                new Age(Timestamps.instant(version.getCreatedAt()), model.now()),
                 version.getActor().getName(),
                 version.getChangesList().stream().map(PlanView::field).toList(),
                 back);

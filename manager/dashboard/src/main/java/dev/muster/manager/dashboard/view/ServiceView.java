@@ -23,20 +23,20 @@ import java.util.function.Function;
  * @param more slots that have no row
  */
 public record ServiceView(
-        Summary say,
+        Summary summary,
         ServiceHealth health,
         String stack,
         Map<String, String> fields,
         String previous,
         Optional<Diagnosis> why,
         Optional<UpdateView> update,
-        List<SlotView> places,
+        List<SlotView> slots,
         int more,
         UsageCharts use,
         List<RevisionView> revisions,
         Timeline timeline,
         Definition definition) {
-    private static final int MAX_PLACES = 100;
+    private static final int MAX_SLOTS = 100;
     private static final Duration SHOWN = Duration.ofMinutes(15);
 
     public record Fact(String name, String value) {}
@@ -47,28 +47,28 @@ public record ServiceView(
      * @param history the recent resource usage of tasks
      */
     public static Optional<ServiceView> of(
-            PageModel moment, String nameOrId, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
-        ClusterState state = moment.state();
+            PageModel model, String nameOrId, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
+        ClusterState state = model.state();
         return state.serviceNamed(nameOrId)
                 .or(() -> state.service(nameOrId))
-                .map(service -> of(moment, service, history));
+                .map(service -> of(model, service, history));
     }
 
     private static ServiceView of(
-            PageModel moment, Service service, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
-        ClusterState state = moment.state();
-        ServiceHealth health = ServiceHealth.of(state, service, moment.now());
-        List<SlotView> places = state.slots(service.getId()).values().stream()
-                .map(slot -> SlotView.of(moment, slot.values()))
-                .sorted(Comparator.comparing(place -> !place.isTrouble()))
+            PageModel model, Service service, Function<List<Task>, Map<String, List<TaskPoint>>> history) {
+        ClusterState state = model.state();
+        ServiceHealth health = ServiceHealth.of(state, service, model.now());
+        List<SlotView> slots = state.slots(service.getId()).values().stream()
+                .map(slot -> SlotView.of(model, slot.values()))
+                .sorted(Comparator.comparing(slot -> !slot.isTrouble()))
                 .toList();
-        Optional<UpdateView> update = UpdateView.of(moment, service);
+        Optional<UpdateView> update = UpdateView.of(model, service);
         List<Task> seen = state.tasksByService(service.getId()).stream()
                 .filter(task -> TaskStates.active(task)
                         || Timestamps.instant(task.getStatus().getTimestamp())
-                                .isAfter(moment.now().minus(SHOWN)))
+                                .isAfter(model.now().minus(SHOWN)))
                 .filter(task -> !task.getNodeId().isEmpty())
-                .limit(MAX_PLACES)
+                .limit(MAX_SLOTS)
                 .toList();
         return new ServiceView(
                 ServiceSummaries.of(health, update.map(UpdateView::risk).orElse("")),
@@ -76,13 +76,13 @@ public record ServiceView(
                 service.getSpec().getAnnotations().getLabelsOrDefault(Stacks.LABEL, ""),
                 fields(service),
                 previous(service),
-                Diagnosis.of(moment, service, health),
+                Diagnosis.of(model, service, health),
                 update,
-                places.stream().limit(MAX_PLACES).toList(),
-                Math.max(0, places.size() - MAX_PLACES),
-                UsageCharts.of(moment, seen, seen.isEmpty() ? Map.of() : history.apply(seen)),
-                RevisionView.of(moment, service),
-                Timeline.of(moment, service),
+                slots.stream().limit(MAX_SLOTS).toList(),
+                Math.max(0, slots.size() - MAX_SLOTS),
+                UsageCharts.of(model, seen, seen.isEmpty() ? Map.of() : history.apply(seen)),
+                RevisionView.of(model, service),
+                Timeline.of(model, service),
                 Definition.of(state, service));
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param stacks the existing stacks, for the filter
  * @param unknown query parameters that this page does not know
  */
-public record ServicesView(Summary say, Page<Row> services, Query query, Set<String> stacks, List<String> unknown) {
+public record ServicesView(Summary summary, Page<Row> services, Query query, Set<String> stacks, List<String> unknown) {
     private static final Set<String> KNOWN = Set.of("q", "state", "stack", "node", "label", "sort", "page");
 
     /** The values of the state filter, with their display texts. */
@@ -48,16 +48,16 @@ public record ServicesView(Summary say, Page<Row> services, Query query, Set<Str
             Map<String, String> fields,
             long replicas) {}
 
-    public static ServicesView of(PageModel moment, Query query) {
-        ClusterState state = moment.state();
-        Predicate<ServiceHealth> wanted = filter(moment, query);
-        List<ServiceHealth> found = moment.services().stream()
+    public static ServicesView of(PageModel model, Query query) {
+        ClusterState state = model.state();
+        Predicate<ServiceHealth> wanted = filter(model, query);
+        List<ServiceHealth> found = model.services().stream()
                 .filter(wanted)
-                .sorted(order(moment, query))
+                .sorted(order(model, query))
                 .toList();
         Page<ServiceHealth> page = Page.of(found, _ -> "", "", query.page());
         List<Row> rows = page.rows().stream()
-                .map(health -> row(moment, health, state.service(health.id()).orElseThrow()))
+                .map(health -> row(model, health, state.service(health.id()).orElseThrow()))
                 .toList();
         Set<String> stacks = new TreeSet<>();
         state.services()
@@ -65,7 +65,7 @@ public record ServicesView(Summary say, Page<Row> services, Query query, Set<Str
                 .forEach(service -> stacks.add(Stacks.of(service.getSpec().getAnnotations())));
         stacks.remove("");
         return new ServicesView(
-                say(moment.services()),
+                summary(model.services()),
                 new Page<>(rows, page.found(), page.number(), words(query)),
                 query,
                 stacks,
@@ -80,8 +80,8 @@ public record ServicesView(Summary say, Page<Row> services, Query query, Set<Str
                 .collect(Collectors.joining(", "));
     }
 
-    private static Predicate<ServiceHealth> filter(PageModel moment, Query query) {
-        ClusterState state = moment.state();
+    private static Predicate<ServiceHealth> filter(PageModel model, Query query) {
+        ClusterState state = model.state();
         String text = LetterCase.lower(query.text("q"));
         String stack = query.text("stack");
         String label = query.text("label");
@@ -99,11 +99,11 @@ public record ServicesView(Summary say, Page<Row> services, Query query, Set<Str
                     && (stack.isEmpty() || Stacks.of(annotations).equals(stack))
                     && (query.text("node").isEmpty() || there.contains(health.id()))
                     && (label.isEmpty() || hasLabel(annotations.getLabelsMap(), label))
-                    && (text.isEmpty() || says(health, service).contains(text));
+                    && (text.isEmpty() || searchText(health, service).contains(text));
         };
     }
 
-    private static String says(ServiceHealth health, Service service) {
+    private static String searchText(ServiceHealth health, Service service) {
         return LetterCase.lower(String.join(
                 " ",
                 health.name(),
@@ -133,20 +133,20 @@ public record ServicesView(Summary say, Page<Row> services, Query query, Set<Str
                 .collect(Collectors.toSet());
     }
 
-    private static Comparator<ServiceHealth> order(PageModel moment, Query query) {
+    private static Comparator<ServiceHealth> order(PageModel model, Query query) {
         return switch (query.text("sort")) {
             case "name" -> Comparator.comparing(ServiceHealth::name);
             case "-failures" ->
-                Comparator.comparingInt(health -> -moment.failures(health.id()).count());
+                Comparator.comparingInt(health -> -model.failures(health.id()).count());
             default -> (_, _) -> 0;
         };
     }
 
-    static Row row(PageModel moment, ServiceHealth health, Service service) {
+    static Row row(PageModel model, ServiceHealth health, Service service) {
         String status = health.status()
                 + (Mode.of(service).job() ? " (job)" : service.getSpec().hasGlobal() ? " (global)" : "");
         String image = service.getSpec().getTask().getContainer().getImage();
-        Failures failures = moment.failures(health.id());
+        Failures failures = model.failures(health.id());
         return new Row(
                 health,
                 Stacks.of(service.getSpec().getAnnotations()),
@@ -155,12 +155,12 @@ public record ServicesView(Summary say, Page<Row> services, Query query, Set<Str
                 image,
                 ports(service.getEndpoint().getPortsList()),
                 health.updating()
-                        ? UpdateView.of(moment, service)
+                        ? UpdateView.of(model, service)
                                 .map(UpdateView::progress)
                                 .orElse("")
                         : "",
                 failures,
-                new Age(failures.last(), moment.now()),
+                new Age(failures.last(), model.now()),
                 ServiceView.fields(service),
                 Replicas.isReplicated(service.getSpec()) ? Replicas.of(service.getSpec()) : -1);
     }
@@ -171,7 +171,7 @@ public record ServicesView(Summary say, Page<Row> services, Query query, Set<Str
                 .collect(Collectors.joining(", "));
     }
 
-    static Summary say(List<ServiceHealth> all) {
+    static Summary summary(List<ServiceHealth> all) {
         if (all.isEmpty()) {
             return new Summary(
                     Mark.NOT, "There are no services yet.", "muster service create IMAGE makes one.", "services");

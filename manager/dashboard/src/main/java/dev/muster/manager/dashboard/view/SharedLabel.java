@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public record SharedLabel(String key, String value, long others) {
     /** Labels that say where a node is. */
-    private static final Set<String> PLACES =
+    private static final Set<String> LOCATIONS =
             Set.of("rack", "zone", "room", "row", "region", "datacenter", "dc", "az", "site", "host", "building");
 
     private static final int MAX_LABELS = 20;
@@ -45,10 +45,10 @@ public record SharedLabel(String key, String value, long others) {
 
     /** {@code in rack c3}, {@code with disk=ssd}. */
     String where() {
-        return PLACES.contains(key) ? "in " + key + " " + value : "with " + key + "=" + value;
+        return LOCATIONS.contains(key) ? "in " + key + " " + value : "with " + key + "=" + value;
     }
 
-    String says() {
+    String text() {
         return "They share the label " + key + "=" + value
                 + (others == 0
                         ? ", and no other node has it."

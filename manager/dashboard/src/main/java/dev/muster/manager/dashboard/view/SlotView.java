@@ -25,14 +25,14 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
             .reversed();
 
     /**
-     * The task that is in a place now.
+     * The task that is in a slot now.
      *
      * @param image the image of the revision that the task was created from
      */
     public record Now(
             String id,
             Mark mark,
-            String says,
+            String status,
             String version,
             String image,
             String node,
@@ -43,25 +43,25 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
 
     public record Former(Age end, String how, String where) {}
 
-    /** Whether the place needs attention. */
+    /** Whether the slot needs attention. */
     public boolean isTrouble() {
         return now.filter(task -> !task.mark().isTrouble()).isEmpty();
     }
 
     /** @param tasks the tasks of one slot, at least one */
-    static SlotView of(PageModel moment, Collection<Task> tasks) {
-        ClusterState state = moment.state();
+    static SlotView of(PageModel model, Collection<Task> tasks) {
+        ClusterState state = model.state();
         List<Task> newestFirst = tasks.stream().sorted(NEWEST_FIRST).toList();
         List<Task> former =
                 newestFirst.stream().filter(task -> !TaskStates.active(task)).toList();
         Task any = newestFirst.getFirst();
         return new SlotView(
                 name(state, any),
-                newestFirst.stream().filter(TaskStates::active).findFirst().map(task -> now(moment, task, former)),
+                newestFirst.stream().filter(TaskStates::active).findFirst().map(task -> now(model, task, former)),
                 former.stream()
                         .limit(MAX_FORMER)
                         .map(task -> new Former(
-                                new Age(Timestamps.instant(task.getStatus().getTimestamp()), moment.now()),
+                                new Age(Timestamps.instant(task.getStatus().getTimestamp()), model.now()),
                                 ExitTexts.how(state, task),
                                 where(state, task)))
                         .toList(),
@@ -73,17 +73,17 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
         return task.getSlot() == 0 ? hostname(state, task.getNodeId()) : Long.toString(task.getSlot());
     }
 
-    private static Now now(PageModel moment, Task task, List<Task> former) {
-        ClusterState state = moment.state();
+    private static Now now(PageModel model, Task task, List<Task> former) {
+        ClusterState state = model.state();
         var status = task.getStatus();
         TaskGrid.Dot dot = dot(state, task, former);
         String image = state.revision(task).getTask().getContainer().getImage();
-        var usage = moment.usage().task(task);
+        var usage = model.usage().task(task);
         return new Now(
                 task.getId(),
                 dot.mark(),
                 dot.word()
-                        + again(task, moment.now())
+                        + again(task, model.now())
                         + (dot.mark() == Mark.WARN && !status.getErr().isEmpty()
                                 ? ": " + Words.obstacle(status.getErr())
                                 : ""),
@@ -94,7 +94,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                         .map(network -> network.getAddress().replaceFirst("/.*", ""))
                         .findFirst()
                         .orElse(""),
-                new Age(Timestamps.instant(status.getTimestamp()), moment.now()),
+                new Age(Timestamps.instant(status.getTimestamp()), model.now()),
                 usage.map(use -> use.cpuPercent() + " %").orElse("–"),
                 usage.map(use -> Words.bytes(use.memoryBytes())).orElse("–"));
     }

@@ -20,15 +20,15 @@ import java.util.stream.Collectors;
  * @param changed services that were changed by hand since then; the next deploy reverts them
  */
 public record StackView(
-        Summary say,
+        Summary summary,
         String name,
         List<ServicesView.Row> services,
-        List<Thing> others,
+        List<Resource> others,
         Optional<Deployed> deployed,
         List<String> changed,
-        String goes) {
+        String removalText) {
 
-    public record Thing(String kind, String name, String says) {}
+    public record Resource(String kind, String name, String description) {}
 
     /**
      * A deploy.
@@ -42,15 +42,15 @@ public record StackView(
      *
      * @param reads whether the reader may see values of environment variables
      */
-    public static Optional<StackView> of(PageModel moment, String name, boolean reads) {
-        ClusterState state = moment.state();
-        List<ServicesView.Row> services = moment.services().stream()
+    public static Optional<StackView> of(PageModel model, String name, boolean reads) {
+        ClusterState state = model.state();
+        List<ServicesView.Row> services = model.services().stream()
                 .filter(health -> isIn(
                         name, state.service(health.id()).orElseThrow().getSpec().getAnnotations()))
                 .map(health -> ServicesView.row(
-                        moment, health, state.service(health.id()).orElseThrow()))
+                        model, health, state.service(health.id()).orElseThrow()))
                 .toList();
-        List<Thing> others = others(state, name);
+        List<Resource> others = others(state, name);
         Optional<Stack> record = Optional.ofNullable(state.stacks().get(name));
         if (services.isEmpty() && others.isEmpty() && record.isEmpty()) {
             return Optional.empty();
@@ -58,28 +58,28 @@ public record StackView(
         List<ServiceHealth> health =
                 services.stream().map(ServicesView.Row::health).toList();
         return Optional.of(new StackView(
-                say(name, health),
+                summary(name, health),
                 name,
                 services,
                 others,
                 record.map(stack -> new Deployed(
-                        new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), moment.now()),
+                        new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), model.now()),
                         stack.getActor().getName(),
                         reads ? stack.getFilesList() : List.of())),
                 record.map(stack -> changed(state, stack, health)).orElse(List.of()),
-                goes(health, others)));
+                removalText(health, others)));
     }
 
     private static boolean isIn(String stack, Annotations annotations) {
         return Stacks.of(annotations).equals(stack);
     }
 
-    private static List<Thing> others(ClusterState state, String name) {
-        List<Thing> things = new ArrayList<>();
+    private static List<Resource> others(ClusterState state, String name) {
+        List<Resource> resources = new ArrayList<>();
         state.networks().values().stream()
                 .filter(network -> !network.getPendingDelete()
                         && isIn(name, network.getSpec().getAnnotations()))
-                .forEach(network -> things.add(new Thing(
+                .forEach(network -> resources.add(new Resource(
                         "network",
                         network.getSpec().getAnnotations().getName(),
                         network.getErr().isEmpty()
@@ -90,15 +90,15 @@ public record StackView(
                                 : network.getErr())));
         state.secrets().values().stream()
                 .filter(secret -> isIn(name, secret.getSpec().getAnnotations()))
-                .forEach(secret -> things.add(
-                        new Thing("secret", secret.getSpec().getAnnotations().getName(), "")));
+                .forEach(secret -> resources.add(
+                        new Resource("secret", secret.getSpec().getAnnotations().getName(), "")));
         state.configs().values().stream()
                 .filter(config -> isIn(name, config.getSpec().getAnnotations()))
-                .forEach(config -> things.add(
-                        new Thing("config", config.getSpec().getAnnotations().getName(), "")));
+                .forEach(config -> resources.add(
+                        new Resource("config", config.getSpec().getAnnotations().getName(), "")));
         // Earlier versions are there for rollbacks only.
-        things.removeIf(thing -> Names.isEarlierVersion(thing.name()));
-        return things;
+        resources.removeIf(resource -> Names.isEarlierVersion(resource.name()));
+        return resources;
     }
 
     /** The services whose current revision was created after the deploy. */
@@ -116,7 +116,7 @@ public record StackView(
     }
 
     /** Describes what a removal deletes. */
-    private static String goes(List<ServiceHealth> services, List<Thing> others) {
+    private static String removalText(List<ServiceHealth> services, List<Resource> others) {
         List<String> parts = new ArrayList<>();
         long tasks = services.stream().mapToLong(ServiceHealth::running).sum();
         if (!services.isEmpty()) {
@@ -124,8 +124,9 @@ public record StackView(
                     + Words.count(tasks, "running task", "running tasks"));
         }
         for (String kind : List.of("network", "secret", "config")) {
-            long count =
-                    others.stream().filter(thing -> thing.kind().equals(kind)).count();
+            long count = others.stream()
+                    .filter(resource -> resource.kind().equals(kind))
+                    .count();
             if (count > 0) {
                 parts.add(Words.count(count, kind, kind + "s"));
             }
@@ -133,18 +134,18 @@ public record StackView(
         return parts.isEmpty() ? "Nothing of it is left but its file." : Words.list(parts) + " go. Volumes stay.";
     }
 
-    static Summary say(String name, List<ServiceHealth> services) {
+    static Summary summary(String name, List<ServiceHealth> services) {
         Mark mark = StacksView.mark(services);
-        String says = StacksView.says(services);
+        String status = StacksView.status(services);
         if (mark.isTrouble()) {
             long troubled =
                     services.stream().filter(one -> one.mark().isTrouble()).count();
             return new Summary(
                     mark,
                     troubled == 1
-                            ? says + "."
+                            ? status + "."
                             : troubled + " of " + services.size() + " services of " + name + " need attention.",
-                    troubled == 1 ? services.getFirst().reason() : says + ".",
+                    troubled == 1 ? services.getFirst().reason() : status + ".",
                     name);
         }
         Optional<Summary> unsettled = ServiceSummaries.unsettled(services);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The list of stacks. Pure. */
-public record StacksView(Summary say, Page<Row> stacks) {
+public record StacksView(Summary summary, Page<Row> stacks) {
 
     /**
      * A stack with its services; those with problems are named.
@@ -21,18 +21,18 @@ public record StacksView(Summary say, Page<Row> stacks) {
     public record Row(
             String name,
             Mark mark,
-            String says,
+            String status,
             int services,
             long running,
             long desired,
             Optional<Age> deployed,
             String by) {}
 
-    public static StacksView of(PageModel moment, Query query) {
-        ClusterState state = moment.state();
+    public static StacksView of(PageModel model, Query query) {
+        ClusterState state = model.state();
         Map<String, List<ServiceHealth>> stacks = new TreeMap<>();
         state.stacks().keySet().forEach(name -> stacks.put(name, new ArrayList<>()));
-        for (ServiceHealth health : moment.services()) {
+        for (ServiceHealth health : model.services()) {
             String stack =
                     Stacks.of(state.service(health.id()).orElseThrow().getSpec().getAnnotations());
             if (!stack.isEmpty()) {
@@ -40,24 +40,24 @@ public record StacksView(Summary say, Page<Row> stacks) {
             }
         }
         List<Row> rows = stacks.entrySet().stream()
-                .map(stack -> row(moment, stack.getKey(), stack.getValue()))
+                .map(stack -> row(model, stack.getKey(), stack.getValue()))
                 .sorted(Comparator.comparing((Row row) -> !row.mark().isTrouble())
                         .thenComparing(Row::name))
                 .toList();
         return new StacksView(
-                say(rows), Page.of(rows, row -> row.name() + " " + row.says(), query.text("q"), query.page()));
+                summary(rows), Page.of(rows, row -> row.name() + " " + row.status(), query.text("q"), query.page()));
     }
 
-    private static Row row(PageModel moment, String name, List<ServiceHealth> services) {
-        Optional<Stack> record = Optional.ofNullable(moment.state().stacks().get(name));
+    private static Row row(PageModel model, String name, List<ServiceHealth> services) {
+        Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name));
         return new Row(
                 name,
                 mark(services),
-                says(services),
+                status(services),
                 services.size(),
                 services.stream().mapToLong(ServiceHealth::running).sum(),
                 services.stream().mapToLong(ServiceHealth::desired).sum(),
-                record.map(stack -> new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), moment.now())),
+                record.map(stack -> new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), model.now())),
                 record.map(stack -> stack.getActor().getName()).orElse(""));
     }
 
@@ -66,7 +66,7 @@ public record StacksView(Summary say, Page<Row> stacks) {
         return services.isEmpty() ? Mark.OFF : services.getFirst().mark();
     }
 
-    static String says(List<ServiceHealth> services) {
+    static String status(List<ServiceHealth> services) {
         if (services.isEmpty()) {
             return "has no services";
         }
@@ -74,7 +74,7 @@ public record StacksView(Summary say, Page<Row> stacks) {
                 services.stream().filter(one -> one.mark().isTrouble()).toList();
         return troubled.isEmpty()
                 ? ServiceSummaries.unsettled(services)
-                        .map(say -> say.sentence().replaceFirst("\\.$", ""))
+                        .map(summary -> summary.sentence().replaceFirst("\\.$", ""))
                         .orElse(mark(services) == Mark.OK ? "healthy" : "stopped")
                 : Words.list(troubled.stream()
                         .limit(3)
@@ -82,7 +82,7 @@ public record StacksView(Summary say, Page<Row> stacks) {
                         .toList());
     }
 
-    static Summary say(List<Row> rows) {
+    static Summary summary(List<Row> rows) {
         if (rows.isEmpty()) {
             return new Summary(
                     Mark.NOT,
@@ -97,7 +97,7 @@ public record StacksView(Summary say, Page<Row> stacks) {
         if (troubled == 0 && !unsettled.isEmpty()) {
             return new Summary(
                     unsettled.getFirst().mark(),
-                    unsettled.getFirst().says() + ".",
+                    unsettled.getFirst().status() + ".",
                     unsettled.size() > 1 ? unsettled.size() + " stacks do not run all of their tasks as desired." : "",
                     "stacks");
         }

@@ -35,14 +35,14 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
      *
      * @param gone since when the node is down, and what became of its tasks; empty if it is up
      */
-    public record Column(String id, String name, String role, Mark mark, String says, String gone, Meter.Host use) {}
+    public record Column(String id, String name, String role, Mark mark, String status, String gone, Meter.Host use) {}
 
     /**
      * A service.
      *
-     * @param lit whether the address highlights this service
+     * @param highlighted whether the address highlights this service
      */
-    public record Row(ServiceHealth service, List<List<Dot>> cells, List<Dot> waiting, boolean lit) {}
+    public record Row(ServiceHealth service, List<List<Dot>> cells, List<Dot> waiting, boolean highlighted) {}
 
     /** A task. */
     public record Dot(Mark mark, String word) {}
@@ -50,30 +50,31 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
     /**
      * Builds the table.
      *
-     * @param lit the name of a service to highlight; empty for none
+     * @param highlighted the name of a service to highlight; empty for none
      * @param ended whether ended tasks are shown too
      */
-    static TaskGrid of(PageModel moment, String lit, boolean ended) {
-        ClusterState state = moment.state();
+    static TaskGrid of(PageModel model, String highlighted, boolean ended) {
+        ClusterState state = model.state();
         List<Node> nodes = state.nodes().values().stream()
                 .sorted(Comparator.comparing((Node node) -> node.getStatus().getState() != NodeState.NODE_READY)
                         .thenComparing(node -> !node.getManagerStatus().getLeader())
                         .thenComparing(node -> !node.hasManagerStatus())
                         .thenComparing(node -> node.getDescription().getHostname()))
                 .toList();
-        List<Row> rows = moment.services().stream()
-                .sorted(Comparator.comparing(service -> !service.name().equals(lit)))
+        List<Row> rows = model.services().stream()
+                .sorted(Comparator.comparing(service -> !service.name().equals(highlighted)))
                 .limit(MAX_ROWS)
-                .map(service -> row(state, service, nodes, lit, ended))
+                .map(service -> row(state, service, nodes, highlighted, ended))
                 .toList();
         return new TaskGrid(
-                nodes.stream().map(node -> column(moment, node)).toList(),
+                nodes.stream().map(node -> column(model, node)).toList(),
                 rows,
-                total(moment.usage(), nodes),
-                Math.max(0, moment.services().size() - MAX_ROWS));
+                total(model.usage(), nodes),
+                Math.max(0, model.services().size() - MAX_ROWS));
     }
 
-    private static Row row(ClusterState state, ServiceHealth service, List<Node> nodes, String lit, boolean ended) {
+    private static Row row(
+            ClusterState state, ServiceHealth service, List<Node> nodes, String highlighted, boolean ended) {
         Map<String, List<Dot>> byNode = new HashMap<>();
         for (var slot : state.slots(service.id()).values()) {
             for (Task task : slot.values()) {
@@ -90,7 +91,7 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
                         .map(node -> byNode.getOrDefault(node.getId(), List.of()))
                         .collect(Collectors.toUnmodifiableList()),
                 byNode.getOrDefault("", List.of()),
-                service.name().equals(lit));
+                service.name().equals(highlighted));
     }
 
     static Dot dot(Task task) {
@@ -103,18 +104,18 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
         };
     }
 
-    private static Column column(PageModel moment, Node node) {
+    private static Column column(PageModel model, Node node) {
         boolean down = node.getStatus().getState() == NodeState.NODE_DOWN;
-        String since = new Age(Timestamps.instant(node.getStatus().getSince()), moment.now()).minute();
+        String since = new Age(Timestamps.instant(node.getStatus().getSince()), model.now()).minute();
 
         return new Column(
                 node.getId(),
                 node.getDescription().getHostname(),
                 role(node),
                 Nodes.mark(node),
-                Nodes.says(node),
-                down ? "down since " + since + moved(moment.state(), node) : "",
-                Meter.of(moment.state(), moment.usage(), node));
+                Nodes.status(node),
+                down ? "down since " + since + moved(model.state(), node) : "",
+                Meter.of(model.state(), model.usage(), node));
     }
 
     /** What became of the tasks that were lost with a node, as far as they are still known. */

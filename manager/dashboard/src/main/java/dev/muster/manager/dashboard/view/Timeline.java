@@ -34,7 +34,7 @@ public record Timeline(List<Event> events) {
      *
      * @param revision whether the event is a change of the service
      */
-    public record Event(Age at, Mark mark, String says, String more, boolean revision) {}
+    public record Event(Age at, Mark mark, String text, String more, boolean revision) {}
 
     /**
      * A single event, before equal events are merged.
@@ -43,7 +43,7 @@ public record Timeline(List<Event> events) {
      * @param what the verb in the singular, and {@code several} in the plural: {@code runs}, {@code run}
      * @param times how often it happened, if more than one occurrence is known
      */
-    private record Happened(
+    private record Occurrence(
             Instant at, Mark mark, String who, String what, String several, String more, boolean revision, long times) {
         /** The key for merging: failures are merged per slot, other events across slots. */
         String alike() {
@@ -51,15 +51,15 @@ public record Timeline(List<Event> events) {
         }
     }
 
-    static Timeline of(PageModel moment, Service service) {
-        ClusterState state = moment.state();
-        List<Happened> all = new ArrayList<>();
+    static Timeline of(PageModel model, Service service) {
+        ClusterState state = model.state();
+        List<Occurrence> all = new ArrayList<>();
         state.slots(service.getId()).values().forEach(slot -> {
             long failures = slot.values().stream()
                     .mapToLong(task -> task.getRestarts().getTotal())
                     .max()
                     .orElse(0);
-            slot.values().forEach(task -> all.add(happened(state, task, failures)));
+            slot.values().forEach(task -> all.add(occurrence(state, task, failures)));
         });
         all.removeIf(event -> event.what().isEmpty());
         Set<Instant> described = Stream.concat(
@@ -68,22 +68,22 @@ public record Timeline(List<Event> events) {
                         service.getScalingsList().stream().map(Scaling::getAt))
                 .map(Timestamps::instant)
                 .collect(Collectors.toSet());
-        service.getScalingsList().forEach(scaling -> all.add(happened(scaling)));
-        state.revisions(service.getId()).values().forEach(revision -> all.add(happened(revision)));
+        service.getScalingsList().forEach(scaling -> all.add(occurrence(scaling)));
+        state.revisions(service.getId()).values().forEach(revision -> all.add(occurrence(revision)));
         state.audit().values().stream()
                 .filter(entry -> isAbout(service, entry))
                 .filter(entry ->
                         !described.contains(Timestamps.instant(entry.getMeta().getCreatedAt())))
-                .forEach(entry -> all.add(happened(entry)));
+                .forEach(entry -> all.add(occurrence(entry)));
         update(service, all);
-        all.sort(Comparator.comparing(Happened::at).reversed());
+        all.sort(Comparator.comparing(Occurrence::at).reversed());
         return new Timeline(together(all).stream()
                 .limit(MAX)
-                .map(events -> event(events, moment.now()))
+                .map(events -> event(events, model.now()))
                 .toList());
     }
 
-    private static Happened happened(ClusterState state, Task task, long failures) {
+    private static Occurrence occurrence(ClusterState state, Task task, long failures) {
         Instant at = Timestamps.instant(task.getStatus().getTimestamp());
         String who = task.getSlot() == 0 ? "the task" : "slot " + task.getSlot();
         String node = SlotView.hostname(state, task.getNodeId());
@@ -91,7 +91,7 @@ public record Timeline(List<Event> events) {
         String version =
                 Images.version(state.revision(task).getTask().getContainer().getImage());
         if (task.getStatus().getState() != TaskState.TASK_COMPLETE && ExitTexts.isFailure(state, task)) {
-            return new Happened(
+            return new Occurrence(
                     at,
                     Mark.BAD,
                     who,
@@ -103,20 +103,20 @@ public record Timeline(List<Event> events) {
         }
         if (TaskStates.active(task)) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING;
-            return new Happened(at, Mark.OK, who, runs ? "runs " + version : "", "run " + version, where, false, 1);
+            return new Occurrence(at, Mark.OK, who, runs ? "runs " + version : "", "run " + version, where, false, 1);
         }
         return switch (task.getStatus().getState()) {
             case TASK_ORPHANED ->
-                new Happened(at, Mark.OFF, who, "lost with " + node, "lost with " + node, "", false, 1);
-            case TASK_COMPLETE -> new Happened(at, Mark.OFF, who, "ended by itself", "ended", where, false, 1);
-            case TASK_SHUTDOWN -> new Happened(at, Mark.OFF, who, "stopped", "stopped", where, false, 1);
-            default -> new Happened(at, Mark.OFF, who, "", "", "", false, 1);
+                new Occurrence(at, Mark.OFF, who, "lost with " + node, "lost with " + node, "", false, 1);
+            case TASK_COMPLETE -> new Occurrence(at, Mark.OFF, who, "ended by itself", "ended", where, false, 1);
+            case TASK_SHUTDOWN -> new Occurrence(at, Mark.OFF, who, "stopped", "stopped", where, false, 1);
+            default -> new Occurrence(at, Mark.OFF, who, "", "", "", false, 1);
         };
     }
 
-    private static Happened happened(ServiceRevision revision) {
+    private static Occurrence occurrence(ServiceRevision revision) {
         String by = revision.getActor().getName();
-        return new Happened(
+        return new Occurrence(
                 Timestamps.instant(revision.getMeta().getCreatedAt()),
                 Mark.NOT,
                 "",
@@ -127,11 +127,11 @@ public record Timeline(List<Event> events) {
                 1);
     }
 
-    private static Happened happened(Scaling scaling) {
+    private static Occurrence occurrence(Scaling scaling) {
         String by = scaling.getActor().getName();
         String what =
                 "Scaled from " + scaling.getBefore() + " to " + scaling.getAfter() + (by.isEmpty() ? "" : ", by " + by);
-        return new Happened(Timestamps.instant(scaling.getAt()), Mark.NOT, "", what, "", "", false, 1);
+        return new Occurrence(Timestamps.instant(scaling.getAt()), Mark.NOT, "", what, "", "", false, 1);
     }
 
     private static boolean isAbout(Service service, AuditEntry entry) {
@@ -140,7 +140,7 @@ public record Timeline(List<Event> events) {
                         && subject.getId().equals(service.getId()));
     }
 
-    private static Happened happened(AuditEntry entry) {
+    private static Occurrence occurrence(AuditEntry entry) {
         String what = switch (entry.getAction()) {
             case "UpdateService" -> "Settings changed";
             case "RollbackService" -> "Rolled back";
@@ -149,7 +149,7 @@ public record Timeline(List<Event> events) {
             case "ShowValue" -> "The value of " + entry.getResult() + " was shown";
             default -> entry.getAction();
         };
-        return new Happened(
+        return new Occurrence(
                 Timestamps.instant(entry.getMeta().getCreatedAt()),
                 Mark.NOT,
                 "",
@@ -163,11 +163,11 @@ public record Timeline(List<Event> events) {
                 1);
     }
 
-    private static void update(Service service, List<Happened> all) {
+    private static void update(Service service, List<Occurrence> all) {
         UpdateStatus status = service.getUpdateStatus();
         switch (status.getState()) {
             case COMPLETED, ROLLBACK_COMPLETED ->
-                all.add(new Happened(
+                all.add(new Occurrence(
                         Timestamps.instant(status.getCompletedAt()),
                         Mark.OK,
                         "",
@@ -177,17 +177,17 @@ public record Timeline(List<Event> events) {
                         false,
                         1));
             case ROLLBACK_STARTED ->
-                all.add(new Happened(
+                all.add(new Occurrence(
                         Timestamps.instant(status.getStartedAt()), Mark.RUN, "", "Rollback began", "", "", false, 1));
             case UNKNOWN, UPDATING, PAUSED, ROLLBACK_PAUSED, UNRECOGNIZED -> {}
         }
     }
 
     /** Merges equal events between two revisions. */
-    private static List<List<Happened>> together(List<Happened> newestFirst) {
-        List<List<Happened>> all = new ArrayList<>();
-        Map<String, List<Happened>> open = new LinkedHashMap<>();
-        for (Happened one : newestFirst) {
+    private static List<List<Occurrence>> together(List<Occurrence> newestFirst) {
+        List<List<Occurrence>> all = new ArrayList<>();
+        Map<String, List<Occurrence>> open = new LinkedHashMap<>();
+        for (Occurrence one : newestFirst) {
             if (one.revision()) {
                 all.addAll(open.values());
                 open.clear();
@@ -201,8 +201,8 @@ public record Timeline(List<Event> events) {
         return all;
     }
 
-    private static Event event(List<Happened> alike, Instant now) {
-        Happened newest = alike.getFirst();
+    private static Event event(List<Occurrence> alike, Instant now) {
+        Occurrence newest = alike.getFirst();
         Age at = new Age(newest.at(), now);
         if (newest.mark() == Mark.BAD) {
             long times = Math.max(alike.size(), newest.times());

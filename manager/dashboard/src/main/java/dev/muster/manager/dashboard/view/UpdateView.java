@@ -56,7 +56,7 @@ public record UpdateView(
     }
 
     /** Empty if none is under way. */
-    static Optional<UpdateView> of(PageModel moment, Service service) {
+    static Optional<UpdateView> of(PageModel model, Service service) {
         UpdateStatus status = service.getUpdateStatus();
         boolean back = isRollback(service);
         boolean paused = status.getState() == UpdateStatus.State.PAUSED
@@ -64,7 +64,7 @@ public record UpdateView(
         if (!back && !paused && status.getState() != UpdateStatus.State.UPDATING) {
             return Optional.empty();
         }
-        ClusterState state = moment.state();
+        ClusterState state = model.state();
         List<Slot> slots = new ArrayList<>();
         state.slots(service.getId()).values().forEach(slot -> slots.add(slot(state, service, slot.values())));
         long failed = count(slots, Mark.BAD);
@@ -72,7 +72,7 @@ public record UpdateView(
         UpdateConfig config = back
                 ? (spec.hasRollback() ? spec.getRollback() : DEFAULT)
                 : (spec.hasUpdate() ? spec.getUpdate() : DEFAULT);
-        var age = new Age(Timestamps.instant(status.getStartedAt()), moment.now());
+        var age = new Age(Timestamps.instant(status.getStartedAt()), model.now());
         return Optional.of(new UpdateView(
                 noun(service),
                 "since " + age.clock() + by(state, service),

@@ -32,7 +32,7 @@ public record UsageCharts(List<Chart> charts, int left) {
      * @param top the value at the upper edge
      * @param limit how far from the top the tasks' limit lies; -1 if it is far away, or there is none
      */
-    public record Chart(String title, String now, String top, int limit, String limitSays, List<Line> lines) {}
+    public record Chart(String title, String now, String top, int limit, String limitText, List<Line> lines) {}
 
     /** The line for a task, or for one period of it. */
     public record Line(String name, String points, boolean ended) {}
@@ -43,8 +43,8 @@ public record UsageCharts(List<Chart> charts, int left) {
         }
     }
 
-    static UsageCharts of(PageModel moment, List<Task> tasks, Map<String, List<TaskPoint>> histories) {
-        ClusterState state = moment.state();
+    static UsageCharts of(PageModel model, List<Task> tasks, Map<String, List<TaskPoint>> histories) {
+        ClusterState state = model.state();
         List<Series> all = tasks.stream()
                 .map(task ->
                         new Series(task, SlotView.name(state, task), histories.getOrDefault(task.getId(), List.of())))
@@ -62,14 +62,14 @@ public record UsageCharts(List<Chart> charts, int left) {
                         chart(
                                 "CPU",
                                 drawn,
-                                moment.now(),
+                                model.now(),
                                 TaskPoint::cpuPercent,
                                 limits.getNanoCpus() / NANOS_PER_PERCENT,
                                 value -> value + " %"),
                         chart(
                                 "Memory",
                                 drawn,
-                                moment.now(),
+                                model.now(),
                                 TaskPoint::memoryBytes,
                                 limits.getMemoryBytes(),
                                 Words::bytes)),
@@ -79,7 +79,7 @@ public record UsageCharts(List<Chart> charts, int left) {
     /** Formats a value with its unit. */
     @FunctionalInterface
     private interface Unit {
-        String says(long value);
+        String text(long value);
     }
 
     private static Chart chart(
@@ -101,10 +101,10 @@ public record UsageCharts(List<Chart> charts, int left) {
                 .orElse(0);
         return new Chart(
                 title,
-                unit.says(latest),
-                unit.says(top),
+                unit.text(latest),
+                unit.text(top),
                 near ? y(limit, top) : -1,
-                limit > 0 ? "limit " + unit.says(limit) : "",
+                limit > 0 ? "limit " + unit.text(limit) : "",
                 lines);
     }
 

@@ -11,16 +11,16 @@ import java.util.Optional;
  * @param fields the fields that each form sends: which user, and which state was shown
  * @param done the user's actions, newest first
  */
-public record UserView(Summary say, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done) {
+public record UserView(Summary summary, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done) {
     private static final int MAX_DONE = 20;
 
     /** Empty if there is no such user. */
-    public static Optional<UserView> of(PageModel moment, String name) {
-        return moment.state().userNamed(name).map(user -> of(moment, user));
+    public static Optional<UserView> of(PageModel model, String name) {
+        return model.state().userNamed(name).map(user -> of(model, user));
     }
 
-    private static UserView of(PageModel moment, User user) {
-        var row = UsersView.row(moment, user);
+    private static UserView of(PageModel model, User user) {
+        var row = UsersView.row(model, user);
         return new UserView(
                 new Summary(
                         Mark.OK,
@@ -31,7 +31,7 @@ public record UserView(Summary say, UsersView.Row user, Map<String, String> fiel
                         user.getName()),
                 row,
                 Map.of("user", user.getName(), "was", user.getRole()),
-                AuditView.entries(moment).stream()
+                AuditView.entries(model).stream()
                         .filter(entry -> entry.who().equals(user.getName()))
                         .limit(MAX_DONE)
                         .toList());

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** The list of users and their roles. Pure. */
-public record UsersView(Summary say, Page<Row> users) {
+public record UsersView(Summary summary, Page<Row> users) {
 
     public record Row(String name, String role, Optional<Age> lastLogin, Age created) {}
 
-    public static UsersView of(PageModel moment, String filter, int page) {
-        List<Row> rows = moment.state().users().values().stream()
-                .map(user -> row(moment, user))
+    public static UsersView of(PageModel model, String filter, int page) {
+        List<Row> rows = model.state().users().values().stream()
+                .map(user -> row(model, user))
                 .sorted(Comparator.comparing(Row::name))
                 .toList();
         long admins = rows.stream().filter(row -> row.role().equals("admin")).count();
-        Summary say = rows.isEmpty()
+        Summary summary = rows.isEmpty()
                 ? new Summary(
                         Mark.NOT,
                         "Nobody has an account yet.",
@@ -29,16 +29,16 @@ public record UsersView(Summary say, Page<Row> users) {
                                 + (admins == 1 ? " is admin." : " are admins."),
                         "",
                         "users");
-        return new UsersView(say, Page.of(rows, row -> row.name() + " " + row.role(), filter, page));
+        return new UsersView(summary, Page.of(rows, row -> row.name() + " " + row.role(), filter, page));
     }
 
-    static Row row(PageModel moment, User user) {
+    static Row row(PageModel model, User user) {
         return new Row(
                 user.getName(),
                 user.getRole(),
                 user.hasLastLogin()
-                        ? Optional.of(new Age(Timestamps.instant(user.getLastLogin()), moment.now()))
+                        ? Optional.of(new Age(Timestamps.instant(user.getLastLogin()), model.now()))
                         : Optional.empty(),
-                new Age(Timestamps.instant(user.getMeta().getCreatedAt()), moment.now()));
+                new Age(Timestamps.instant(user.getMeta().getCreatedAt()), model.now()));
     }
 }

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The list of volumes: named volumes that have content or that a service uses. Pure. */
-public record VolumesView(Summary say, Page<Row> volumes) {
+public record VolumesView(Summary summary, Page<Row> volumes) {
     private static final int MAX_NODES = 4;
 
     /**
@@ -29,9 +29,9 @@ public record VolumesView(Summary say, Page<Row> volumes) {
      * @param nodes on which it has content or is mounted
      * @param more the number of such nodes that are not named
      */
-    public record Row(String name, String driver, List<Place> nodes, int more, UsedBy users) {}
+    public record Row(String name, String driver, List<Location> nodes, int more, UsedBy users) {}
 
-    public record Place(String id, String name, Mark mark, String says) {}
+    public record Location(String id, String name, Mark mark, String status) {}
 
     public static VolumesView of(ClusterState state, String filter, int page) {
         var names = uses(state);
@@ -44,7 +44,7 @@ public record VolumesView(Summary say, Page<Row> volumes) {
                 .map(volume -> row(state, volume.getKey(), volume.getValue()))
                 .toList();
         return new VolumesView(
-                say(rows),
+                summary(rows),
                 Page.of(
                         rows,
                         row -> String.join(
@@ -54,7 +54,7 @@ public record VolumesView(Summary say, Page<Row> volumes) {
     }
 
     private static String hosts(Row row) {
-        return String.join(" ", row.nodes().stream().map(Place::name).toList());
+        return String.join(" ", row.nodes().stream().map(Location::name).toList());
     }
 
     /** The services that name a volume, and the nodes on which running tasks have mounted it. */
@@ -110,24 +110,24 @@ public record VolumesView(Summary say, Page<Row> volumes) {
 
     static Row row(ClusterState state, String name, Use use) {
         List<Service> services = use.services();
-        List<Place> places = places(state, name, use);
+        List<Location> locations = locations(state, name, use);
         return new Row(
                 name,
                 driver(name, services),
-                places.stream().limit(MAX_NODES).toList(),
-                Math.max(0, places.size() - MAX_NODES),
+                locations.stream().limit(MAX_NODES).toList(),
+                Math.max(0, locations.size() - MAX_NODES),
                 UsedBy.of(services.stream().map(UsedBy::name).toList()));
     }
 
     /** The nodes on which the volume has content, or on which a running task has mounted it. */
-    static List<Place> places(ClusterState state, String name, Use use) {
+    static List<Location> locations(ClusterState state, String name, Use use) {
         return Stream.concat(state.nodesWithVolume(name).stream(), use.nodes().stream())
                 .distinct()
                 .flatMap(id -> state.node(id).stream())
                 .sorted(Comparator.comparing(
                         (Node node) -> node.getDescription().getHostname()))
-                .map(node -> new Place(
-                        node.getId(), node.getDescription().getHostname(), Nodes.mark(node), Nodes.says(node)))
+                .map(node -> new Location(
+                        node.getId(), node.getDescription().getHostname(), Nodes.mark(node), Nodes.status(node)))
                 .toList();
     }
 
@@ -143,7 +143,7 @@ public record VolumesView(Summary say, Page<Row> volumes) {
                 .orElse("local");
     }
 
-    private static Summary say(List<Row> rows) {
+    private static Summary summary(List<Row> rows) {
         if (rows.isEmpty()) {
             return new Summary(
                     Mark.NOT, "There are no volumes yet.", "A service makes those that it names.", "volumes");
@@ -151,8 +151,8 @@ public record VolumesView(Summary say, Page<Row> volumes) {
         long left = rows.stream().filter(row -> row.users().isNone()).count();
         long away = rows.stream()
                 .filter(row -> !row.nodes().isEmpty())
-                .filter(row ->
-                        row.nodes().stream().allMatch(place -> place.mark().isTrouble()))
+                .filter(row -> row.nodes().stream()
+                        .allMatch(location -> location.mark().isTrouble()))
                 .count();
         String all = Words.count(rows.size(), "volume", "volumes");
         return new Summary(

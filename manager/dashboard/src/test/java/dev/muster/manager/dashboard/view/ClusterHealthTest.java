@@ -47,7 +47,7 @@ class ClusterHealthTest {
                 MAY);
     }
 
-    private static ClusterHealth with(ClusterHealth one, List<Lacking> lacking, List<String> unwell) {
+    private static ClusterHealth with(ClusterHealth one, List<Lacking> lacking, List<String> unhealthy) {
         return new ClusterHealth(
                 one.nodes(),
                 one.down(),
@@ -55,15 +55,15 @@ class ClusterHealthTest {
                 one.shared(),
                 one.failing(),
                 lacking,
-                unwell,
+                unhealthy,
                 one.services(),
                 one.unsettled(),
                 one.publishes(),
                 one.unserved(),
-                one.spare());
+                one.tolerance());
     }
 
-    private static ClusterHealth with(ClusterHealth one, FailureTolerance spare, List<String> unserved) {
+    private static ClusterHealth with(ClusterHealth one, FailureTolerance tolerance, List<String> unserved) {
         return new ClusterHealth(
                 one.nodes(),
                 one.down(),
@@ -71,12 +71,12 @@ class ClusterHealthTest {
                 one.shared(),
                 one.failing(),
                 one.lacking(),
-                one.unwell(),
+                one.unhealthy(),
                 one.services(),
                 one.unsettled(),
                 one.publishes(),
                 unserved,
-                spare);
+                tolerance);
     }
 
     private static ClusterHealth sharing(ClusterHealth one, SharedLabel label) {
@@ -87,12 +87,12 @@ class ClusterHealthTest {
                 Optional.of(label),
                 List.of(),
                 one.lacking(),
-                one.unwell(),
+                one.unhealthy(),
                 one.services(),
                 one.unsettled(),
                 one.publishes(),
                 one.unserved(),
-                one.spare());
+                one.tolerance());
     }
 
     static Stream<Arguments> sentences() {
@@ -163,9 +163,9 @@ class ClusterHealthTest {
     @ParameterizedTest
     @MethodSource("sentences")
     void saysWhatIsWrongAndWhatThatMeans(ClusterHealth situation, String mark, String sentence, String more) {
-        Summary say = situation.say();
-        assertThat(say.mark().css()).isEqualTo(mark);
-        assertThat(say.sentence()).isEqualTo(sentence);
-        assertThat(say.more()).isEqualTo(more);
+        Summary summary = situation.summary();
+        assertThat(summary.mark().css()).isEqualTo(mark);
+        assertThat(summary.sentence()).isEqualTo(sentence);
+        assertThat(summary.more()).isEqualTo(more);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
 import dev.muster.manager.dashboard.view.Freshness.Contact;
-import dev.muster.manager.dashboard.view.Freshness.Door;
+import dev.muster.manager.dashboard.view.Freshness.Peer;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.usage.UsageView;
 import dev.muster.rpc.UserRole;
@@ -33,7 +33,7 @@ class FreshnessTest {
         }
     }
 
-    private Freshness standing(int secondsWithoutLeader, int answering, String outage) {
+    private Freshness freshness(int secondsWithoutLeader, int answering, String outage) {
         var contact =
                 new Contact("a", Optional.of(SINCE), answering, outage.isEmpty() ? 0 : 3, Set.of("m-b", "m-c"), outage);
         return Freshness.of(cluster.state(), contact, SINCE.plus(Duration.ofSeconds(secondsWithoutLeader)));
@@ -44,20 +44,20 @@ class FreshnessTest {
         assertThat(Freshness.of(cluster.state(), Contact.led("a"), SINCE))
                 .satisfies(well -> assertThat(well.sentence()).isEmpty())
                 .satisfies(well -> assertThat(well.closed()).isFalse())
-                .satisfies(well -> assertThat(well.others()).containsExactly(new Door("host-b", "https://b:9377")));
+                .satisfies(well -> assertThat(well.others()).containsExactly(new Peer("host-b", "https://b:9377")));
     }
 
     @Test
     void aChangeOfLeaderIsToldWhenItTakesLong() {
-        assertThat(standing(1, 0, "").sentence()).isEmpty();
-        assertThat(standing(2, 0, ""))
+        assertThat(freshness(1, 0, "").sentence()).isEmpty();
+        assertThat(freshness(2, 0, ""))
                 .satisfies(electing -> assertThat(electing.sentence()).isEqualTo("The managers are electing a leader."))
                 .satisfies(electing -> assertThat(electing.closed()).isFalse());
     }
 
     @Test
     void aManagerThatIsCutOffSendsPeopleToTheOthers() {
-        Freshness cutOff = standing(60, 1, OUTAGE);
+        Freshness cutOff = freshness(60, 1, OUTAGE);
         assertThat(cutOff.sentence())
                 .isEqualTo("This manager hears no other one since 00:00:00 UTC. What you see is from then.");
         assertThat(cutOff.more())
@@ -69,7 +69,7 @@ class FreshnessTest {
 
     @Test
     void withoutAMajorityItSaysHowManyAnswerAndWhatToDo() {
-        Freshness minority = standing(60, 2, OUTAGE);
+        Freshness minority = freshness(60, 2, OUTAGE);
         assertThat(minority.sentence())
                 .isEqualTo("Only 2 of 3 managers answer, since 00:00:00 UTC. Nothing can be changed.");
         assertThat(minority.more()).isEqualTo(OUTAGE + ".");
@@ -78,27 +78,27 @@ class FreshnessTest {
 
     @Test
     void aManagerThatIsNotLetInYetSaysSo() {
-        assertThat(standing(60, 0, "the others have not let it in").sentence()).contains("no part in decisions yet");
+        assertThat(freshness(60, 0, "the others have not let it in").sentence()).contains("no part in decisions yet");
     }
 
     @Test
     void withoutAMajorityNoPageClaimsToKnowThePresent() {
-        Freshness cutOff = standing(60, 1, OUTAGE);
-        var moment = PageModel.of(cluster.state(), UsageView.NOTHING, SINCE.plusSeconds(60));
-        HealthView health = HealthView.of(moment, cutOff);
+        Freshness cutOff = freshness(60, 1, OUTAGE);
+        var model = PageModel.of(cluster.state(), UsageView.NOTHING, SINCE.plusSeconds(60));
+        HealthView health = HealthView.of(model, cutOff);
         assertThat(health.managers())
-                .extracting(manager -> manager.name() + " " + manager.says())
+                .extracting(manager -> manager.name() + " " + manager.status())
                 .containsExactlyInAnyOrder(
                         "host-a answers, without a leader", "host-b does not answer", "host-c does not answer");
         var healthy = new Summary(Mark.OK, "web is healthy.", "", "web");
         for (String page : new String[] {"", "health"}) {
-            assertThat(Frame.of(moment, page, "a", UserRole.VIEWER, healthy, cutOff)
-                            .say()
+            assertThat(Frame.of(model, page, "a", UserRole.VIEWER, healthy, cutOff)
+                            .summary()
                             .sentence())
                     .isEqualTo("1 of 3 managers answers.");
         }
-        Frame service = Frame.of(moment, "services", "a", UserRole.VIEWER, healthy, cutOff);
-        assertThat(service.say().sentence()).isEqualTo("As of 00:00:00: web is healthy.");
+        Frame service = Frame.of(model, "services", "a", UserRole.VIEWER, healthy, cutOff);
+        assertThat(service.summary().sentence()).isEqualTo("As of 00:00:00: web is healthy.");
         assertThat(service.now().at()).isEqualTo(SINCE);
     }
 }

@@ -34,17 +34,17 @@ class HeadlineTest {
         cluster.nodes(3);
     }
 
-    private PageModel moment() {
+    private PageModel model() {
         last = last.next(cluster.state(), UsageView.NOTHING, cluster.now(), Map.of());
         return last;
     }
 
     private Overview overview() {
-        return Overview.of(moment(), Query.NONE);
+        return Overview.of(model(), Query.NONE);
     }
 
     private ServiceView web() {
-        return ServiceView.of(moment(), "web", _ -> Map.of()).orElseThrow();
+        return ServiceView.of(model(), "web", _ -> Map.of()).orElseThrow();
     }
 
     private static ServiceSpec.Builder inStack(ServiceSpec.Builder spec) {
@@ -53,10 +53,10 @@ class HeadlineTest {
     }
 
     private void everyListSays(String sentence) {
-        assertThat(overview().say().sentence()).isEqualTo(sentence);
-        assertThat(ServicesView.of(moment(), Query.NONE).say().sentence()).isEqualTo(sentence);
-        assertThat(StacksView.of(moment(), Query.NONE).say().sentence()).isEqualTo(sentence);
-        assertThat(StackView.of(moment(), "shop", true).orElseThrow().say().sentence())
+        assertThat(overview().summary().sentence()).isEqualTo(sentence);
+        assertThat(ServicesView.of(model(), Query.NONE).summary().sentence()).isEqualTo(sentence);
+        assertThat(StacksView.of(model(), Query.NONE).summary().sentence()).isEqualTo(sentence);
+        assertThat(StackView.of(model(), "shop", true).orElseThrow().summary().sentence())
                 .isEqualTo(sentence);
     }
 
@@ -66,7 +66,7 @@ class HeadlineTest {
         cluster.run(MINUTE);
         cluster.update("web", spec -> Specs.constrained(spec, "node.labels.no == where"));
         cluster.run(MINUTE);
-        assertThat(overview().say().mark()).isEqualTo(Mark.WARN);
+        assertThat(overview().summary().mark()).isEqualTo(Mark.WARN);
         assertThat(web().health().reason()).startsWith("A new task waits: ").contains("node.labels.no");
     }
 
@@ -78,7 +78,7 @@ class HeadlineTest {
         cluster.run(MINUTE);
         cluster.update("web", spec -> Specs.image(spec, "bad"));
         cluster.run(MINUTE);
-        assertThat(overview().say().mark()).isEqualTo(Mark.WARN);
+        assertThat(overview().summary().mark()).isEqualTo(Mark.WARN);
         assertThat(web().health().reason()).startsWith("A new task fails: ");
     }
 
@@ -90,7 +90,7 @@ class HeadlineTest {
         cluster.run(MINUTE.multipliedBy(10).plusSeconds(10));
         for (int second = 0; second < 30; second++) {
             cluster.run(Duration.ofSeconds(1));
-            assertThat(overview().say().mark()).isEqualTo(Mark.BAD);
+            assertThat(overview().summary().mark()).isEqualTo(Mark.BAD);
             assertThat(overview().problems().getFirst().since().text()).isEqualTo("10 min");
             assertThat(web().why().orElseThrow().what()).containsPattern("[0-9]{2} times since 00:00");
         }
@@ -104,7 +104,7 @@ class HeadlineTest {
         cluster.run(Duration.ofSeconds(12));
         assertThat(overview().problems()).hasSize(1);
         cluster.run(MINUTE);
-        assertThat(overview().say().sentence()).isEqualTo("All services are healthy.");
+        assertThat(overview().summary().sentence()).isEqualTo("All services are healthy.");
 
         cluster.availability(cluster.tasks("web").getLast().getNodeId(), Availability.AVAILABILITY_DRAIN);
         cluster.run(Duration.ofSeconds(8));
@@ -122,7 +122,7 @@ class HeadlineTest {
             cluster.run(Duration.ofSeconds(1));
             assertThat(overview().problems().getFirst().since().text()).endsWith(" s");
             assertThat(web().why()).isPresent();
-            assertThat(web().say().sentence()).doesNotContainPattern("[0-9a-z]{25}");
+            assertThat(web().summary().sentence()).doesNotContainPattern("[0-9a-z]{25}");
         }
     }
 
@@ -144,7 +144,7 @@ class HeadlineTest {
         everyListSays("web is starting: 0 of 3 running.");
         cluster.run(MINUTE);
         everyListSays("web is starting: 0 of 3 running.");
-        assertThat(ServicesView.of(moment(), Query.NONE)
+        assertThat(ServicesView.of(model(), Query.NONE)
                         .services()
                         .rows()
                         .getFirst()
@@ -159,7 +159,7 @@ class HeadlineTest {
         job.getReplicatedJobBuilder().setMaxConcurrent(3).setTotalCompletions(1);
         cluster.create(job);
         cluster.run(MINUTE);
-        assertThat(overview().say().sentence()).isEqualTo("All services are healthy.");
+        assertThat(overview().summary().sentence()).isEqualTo("All services are healthy.");
 
         var once = inStack(Specs.image(Specs.service("web"), "once"));
         once.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.ON_FAILURE);
@@ -173,12 +173,12 @@ class HeadlineTest {
         cluster.create(Specs.service("web"));
         cluster.run(MINUTE);
         String home = cluster.tasks("web").getFirst().getNodeId();
-        assertThat(moment().services().getFirst().mark()).isEqualTo(Mark.OK);
+        assertThat(model().services().getFirst().mark()).isEqualTo(Mark.OK);
         cluster.node(home, node -> {
             node.getDescriptionBuilder().addProblemsBuilder().setAllTasks(true).setMessage("no firewall");
             return node;
         });
-        assertThat(moment().services().getFirst().reason()).isEqualTo("On " + home + ": no firewall.");
+        assertThat(model().services().getFirst().reason()).isEqualTo("On " + home + ": no firewall.");
     }
 
     @Test
@@ -189,7 +189,7 @@ class HeadlineTest {
             node.getManagerStatusBuilder().setReachability(Reachability.REACHABILITY_UNREACHABLE);
             return node;
         });
-        assertThat(overview().say().sentence()).isEqualTo("The manager node2 does not answer.");
+        assertThat(overview().summary().sentence()).isEqualTo("The manager node2 does not answer.");
     }
 
     @Test
@@ -208,20 +208,24 @@ class HeadlineTest {
                 .iterator()
                 .next()
                 .getNodeId();
-        assertThat(VolumeView.of(cluster.state(), "data-2").orElseThrow().say().sentence())
+        assertThat(VolumeView.of(cluster.state(), "data-2")
+                        .orElseThrow()
+                        .summary()
+                        .sentence())
                 .isEqualTo("data-2 is on " + home + ".");
 
         cluster.node(home, node -> {
             node.getDescriptionBuilder().setTellsVolumes(true).addVolumes("data-2");
             return node;
         });
-        assertThat(overview().say().more()).isEqualTo("If " + home + " fails, web stops: its volume is there.");
+        assertThat(overview().summary().more()).isEqualTo("If " + home + " fails, web stops: its volume is there.");
         assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow())
                         .button())
                 .isEqualTo("Drain and stop web");
         cluster.nodeState(home, NodeState.NODE_DOWN);
         cluster.run(MINUTE);
-        assertThat(overview().roll().orElseThrow().columns().getLast().gone()).endsWith("1 task has not moved");
+        assertThat(overview().taskGrid().orElseThrow().columns().getLast().gone())
+                .endsWith("1 task has not moved");
     }
 
     private FailureTolerance.Kind spareWith(ServiceSpec.Builder spec) {

@@ -49,7 +49,8 @@ class LogsViewTest {
                 .findFirst()
                 .orElseThrow()
                 .getId();
-        assertThat(view.say().sentence()).isEqualTo("Lines of shop_cart and web.2 on node1 with “a b” in the last 1h.");
+        assertThat(view.summary().sentence())
+                .isEqualTo("Lines of shop_cart and web.2 on node1 with “a b” in the last 1h.");
         assertThat(view.lines())
                 .isEqualTo("/lines?follow=1&tail=500&service=shop_cart&task=" + task + "&node=node1&since=1h&q=a+b");
         assertThat(view.chips())
@@ -60,8 +61,8 @@ class LogsViewTest {
 
     @Test
     void reportsAnInvalidQuery() {
-        assertThat(view(Map.of()).say().sentence()).isEqualTo("Whose lines do you want to read?");
-        assertThat(view(Map.of("task", List.of("web.9"))).say().sentence()).isEqualTo("There is no task web.9.");
+        assertThat(view(Map.of()).summary().sentence()).isEqualTo("Whose lines do you want to read?");
+        assertThat(view(Map.of("task", List.of("web.9"))).summary().sentence()).isEqualTo("There is no task web.9.");
         LogsView bad = view(Map.of("service", List.of("web"), "q", List.of("/a(b/")));
         assertThat(bad.problem()).isEqualTo("Missing closing ) at character 2 of the pattern.");
         assertThat(bad.lines()).isEmpty();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class OverviewTest {
     private final Simulation cluster = new Simulation(1);
 
-    private PageModel moment() {
+    private PageModel model() {
         return PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
     }
 
@@ -40,7 +40,7 @@ class OverviewTest {
         }
         cluster.nodeState("node1", NodeState.NODE_DOWN);
         cluster.nodeState("node2", NodeState.NODE_DOWN);
-        assertThat(Overview.of(moment(), Query.NONE).say().sentence())
+        assertThat(Overview.of(model(), Query.NONE).summary().sentence())
                 .isEqualTo("2 of 8 nodes are down, all of them in rack c3.");
     }
 
@@ -52,11 +52,11 @@ class OverviewTest {
             return node;
         });
 
-        var overview = Overview.of(moment(), Query.NONE);
+        var overview = Overview.of(model(), Query.NONE);
 
-        assertThat(overview.say().sentence()).isEqualTo("node2 cannot apply what it was given.");
+        assertThat(overview.summary().sentence()).isEqualTo("node2 cannot apply what it was given.");
         assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
-        assertThat(NodeView.of(moment(), "node2", false).orElseThrow().say().more())
+        assertThat(NodeView.of(model(), "node2", false).orElseThrow().summary().more())
                 .startsWith("Network back: no tunnel.");
     }
 
@@ -67,9 +67,10 @@ class OverviewTest {
         cluster.run(Duration.ofSeconds(10));
 
         closePort(0);
-        assertThat(Overview.of(moment(), Query.NONE).say().more()).isEqualTo("Every published port is still served.");
+        assertThat(Overview.of(model(), Query.NONE).summary().more())
+                .isEqualTo("Every published port is still served.");
         closePort(1);
-        assertThat(Overview.of(moment(), Query.NONE).say().more())
+        assertThat(Overview.of(model(), Query.NONE).summary().more())
                 .isEqualTo("Nobody answers at a published port of wp.");
     }
 
@@ -106,18 +107,18 @@ class OverviewTest {
         cluster.create(Specs.replicated("api", 4));
         cluster.run(Duration.ofSeconds(10));
 
-        var grouped = Overview.of(moment(), query("group", "node.labels.zone"));
-        assertThat(grouped.towers().orElseThrow().zones())
+        var grouped = Overview.of(model(), query("group", "node.labels.zone"));
+        assertThat(grouped.nodeColumns().orElseThrow().zones())
                 .extracting(NodeColumns.Zone::name)
                 .containsExactly("without zone", "zone a", "zone b");
 
-        var towers = NodeColumns.of(moment(), new Grouping(""), "web");
-        assertThat(towers.lit()).isEqualTo("web: 4 tasks");
-        assertThat(towers.zones().getFirst().towers().stream()
-                        .flatMap(tower -> tower.well().stream())
+        var nodeColumns = NodeColumns.of(model(), new Grouping(""), "web");
+        assertThat(nodeColumns.highlighted()).isEqualTo("web: 4 tasks");
+        assertThat(nodeColumns.zones().getFirst().columns().stream()
+                        .flatMap(column -> column.healthy().stream())
                         .filter(NodeColumns.Dot::same))
                 .hasSize(4);
-        assertThat(Overview.of(moment(), query("colour", "red")).unknown()).containsExactly("colour");
-        assertThat(Overview.of(moment(), query("group", "colour")).unknown()).containsExactly("group=colour");
+        assertThat(Overview.of(model(), query("colour", "red")).unknown()).containsExactly("colour");
+        assertThat(Overview.of(model(), query("group", "colour")).unknown()).containsExactly("group=colour");
     }
 }

@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Test;
 class SentencesTest {
     private final Simulation cluster = new Simulation(1);
 
-    private PageModel moment() {
+    private PageModel model() {
         return PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
     }
 
-    private String says() {
-        var say = Overview.of(moment(), Query.NONE).say();
-        return (say.mark().css() + ": " + say.sentence() + " " + say.more()).strip();
+    private String text() {
+        var summary = Overview.of(model(), Query.NONE).summary();
+        return (summary.mark().css() + ": " + summary.sentence() + " " + summary.more()).strip();
     }
 
     @Test
     void anEmptyClusterSaysWhatComesNext() {
         cluster.nodes(1);
-        assertThat(says()).isEqualTo("ok: The cluster is ready. Nothing runs on it yet. It has 1 node.");
+        assertThat(text()).isEqualTo("ok: The cluster is ready. Nothing runs on it yet. It has 1 node.");
     }
 
     @Test
@@ -35,7 +35,7 @@ class SentencesTest {
         cluster.nodes(3);
         cluster.create(Specs.replicated("web", 3));
         cluster.run(Duration.ofSeconds(10));
-        assertThat(says()).startsWith("ok: All services are healthy.");
+        assertThat(text()).startsWith("ok: All services are healthy.");
     }
 
     @Test
@@ -44,13 +44,13 @@ class SentencesTest {
         cluster.create(Specs.replicated("web", 2));
         cluster.create(Specs.constrained(Specs.replicated("database", 1), "node.labels.type==ssd"));
         cluster.run(Duration.ofSeconds(10));
-        assertThat(says()).isEqualTo("bad: database has 0 of 1 running.");
-        assertThat(Overview.of(moment(), Query.NONE).problems())
+        assertThat(text()).isEqualTo("bad: database has 0 of 1 running.");
+        assertThat(Overview.of(model(), Query.NONE).problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.reason()).contains("node.labels.type==ssd"));
-        assertThat(ServiceView.of(moment(), "database", _ -> Map.of())
+        assertThat(ServiceView.of(model(), "database", _ -> Map.of())
                         .orElseThrow()
-                        .say()
+                        .summary()
                         .sentence())
                 .contains("1 task waits", "node.labels.type==ssd");
     }
@@ -65,13 +65,13 @@ class SentencesTest {
             return node;
         });
         cluster.run(Duration.ofSeconds(10));
-        var moment = PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
-        assertThat(NodesView.of(moment, "", 1).say().sentence())
+        var model = PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
+        assertThat(NodesView.of(model, "", 1).summary().sentence())
                 .startsWith("2 of 3 nodes are ready. node2 is down since ");
         assertThat(cluster.tasks("web").stream()
                         .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
                         .count())
                 .isGreaterThanOrEqualTo(3);
-        assertThat(says()).startsWith("bad: node2 is down.");
+        assertThat(text()).startsWith("bad: node2 is down.");
     }
 }

@@ -28,9 +28,9 @@ class ServiceSummariesTest {
             String more) {
         var health = new ServiceHealth(
                 "id", "web", running, desired, mark, Instant.EPOCH, reason, false, status, Instant.MAX);
-        Summary say = ServiceSummaries.of(health, risk);
-        assertThat(say.sentence()).isEqualTo(sentence);
-        assertThat(say.more()).isEqualTo(more);
+        Summary summary = ServiceSummaries.of(health, risk);
+        assertThat(summary.sentence()).isEqualTo(sentence);
+        assertThat(summary.more()).isEqualTo(more);
     }
 
     @ParameterizedTest
@@ -43,10 +43,10 @@ class ServiceSummariesTest {
         forced restarts                      | Revision 41 changed nothing: somebody asked for new tasks.
         ''                                   | ''
         """)
-    void aRevisionSaysWhatItLeftAlone(String fields, String says) {
+    void aRevisionSaysWhatItLeftAlone(String fields, String status) {
         List<String> names = fields.isEmpty()
                 ? List.of()
                 : fields.equals("forced restarts") ? List.of(fields) : List.of(fields.split(" ", -1));
-        assertThat(RevisionChanges.says(41, names)).isEqualTo(says);
+        assertThat(RevisionChanges.text(41, names)).isEqualTo(status);
     }
 }

@@ -1,12 +1,12 @@
 @import dev.muster.manager.dashboard.view.NodeView
 @param NodeView view
-@template.act(
+@template.dialog(
   id = "drain",
   path = "/do/availability",
   title = view.drain().title(),
   command = "muster node update --availability drain " + view.reference(),
   button = view.drain().button(),
-  fields = view.acts().with("availability", "drain"),
+  fields = view.actions().with("availability", "drain"),
   content = @`
     <p>${view.drain().summary()}</p>
     @if(!view.drain().effects().isEmpty())
@@ -28,51 +28,51 @@
       </table>
     @endif
   `)
-@template.act(
+@template.dialog(
   id = "pause",
   path = "/do/availability",
   title = "Give " + view.name() + " no new tasks?",
   command = "muster node update --availability pause " + view.reference(),
   button = "Pause",
-  fields = view.acts().with("availability", "pause"),
+  fields = view.actions().with("availability", "pause"),
   content = @`<p>Its tasks keep running.</p>`)
-@template.act(
+@template.dialog(
   id = "active",
   path = "/do/availability",
   title = "Let " + view.name() + " take tasks?",
   command = "muster node update --availability active " + view.reference(),
   button = "Activate",
-  fields = view.acts().with("availability", "active"),
+  fields = view.actions().with("availability", "active"),
   content = @`<p>Tasks that run elsewhere stay there.</p>`)
-@if(view.acts().manager())
-  @template.act(
+@if(view.actions().manager())
+  @template.dialog(
     id = "role",
     path = "/do/node-role",
     title = "Make " + view.name() + " a worker?",
     command = "muster node demote " + view.reference(),
     button = "Demote",
-    fields = view.acts().with("role", "worker"),
-    content = @`<p>${view.acts().managers()} Its containers run on.</p>`)
+    fields = view.actions().with("role", "worker"),
+    content = @`<p>${view.actions().managers()} Its containers run on.</p>`)
 @else
-  @template.act(
+  @template.dialog(
     id = "role",
     path = "/do/node-role",
     title = "Make " + view.name() + " a manager?",
     command = "muster node promote " + view.reference(),
     button = "Promote",
-    fields = view.acts().with("role", "manager"),
-    content = @`<p>${view.acts().managers()} It will hold the state of the cluster, with all secrets.</p>`)
+    fields = view.actions().with("role", "manager"),
+    content = @`<p>${view.actions().managers()} It will hold the state of the cluster, with all secrets.</p>`)
 @endif
-@template.act(
+@template.dialog(
   id = "remove",
   path = "/do/remove-node",
   title = "Remove " + view.name() + " from the cluster?",
   command = "muster node rm {force?--force} " + view.reference(),
   button = "Remove",
-  fields = view.acts().fields(),
+  fields = view.actions().fields(),
   content = @`
     <p>Its tasks start elsewhere. What is in its volumes stays on its disk. To come back, it has to join again.</p>
-    @if(!view.acts().down())
+    @if(!view.actions().down())
       <label class="tick"><input type="checkbox" name="force" value="1"> Remove it although it runs</label>
     @endif
     @template.confirmation()

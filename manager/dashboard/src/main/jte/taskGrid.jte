@@ -1,23 +1,23 @@
 @import dev.muster.manager.dashboard.view.TaskGrid
-@param TaskGrid roll
+@param TaskGrid grid
 <table class="roll">
   <colgroup>
     <col class="name">
     <col class="sum">
-    <col span="${roll.columns().size() + 1}">
+    <col span="${grid.columns().size() + 1}">
   </colgroup>
   <thead>
     <tr>
       <th><span class="vh">Service</span></th>
       <td></td>
-      @for(var node : roll.columns())
+      @for(var node : grid.columns())
         <th scope="col">
           <a href="/nodes/${node.id()}">${node.name()}</a>
           <small>
-            @if(node.says().equals("ready"))
+            @if(node.status().equals("ready"))
               ${node.role()}
             @else
-              @template.status(mark = node.mark(), text = node.says())
+              @template.status(mark = node.mark(), text = node.status())
             @endif
           </small>
         </th>
@@ -29,17 +29,17 @@
     </tr>
   </thead>
   <tbody>
-    @for(int r = 0; r < roll.rows().size(); r++)
-      !{var row = roll.rows().get(r);}
-      <tr class="${row.lit() ? "lit" : null}">
+    @for(int r = 0; r < grid.rows().size(); r++)
+      !{var row = grid.rows().get(r);}
+      <tr class="${row.highlighted() ? "lit" : null}">
         <th scope="row"><a href="/services/${row.service().name()}">${row.service().name()}</a></th>
         <td class="num ${row.service().mark().isTrouble() ? "" : "soft"}">
           ${row.service().running()} / ${row.service().desired()}
         </td>
         @for(int n = 0; n < row.cells().size(); n++)
-          @if(!roll.columns().get(n).gone().isEmpty())
+          @if(!grid.columns().get(n).gone().isEmpty())
             @if(r == 0)
-              <td class="gone" rowspan="${roll.rows().size()}"><span>${roll.columns().get(n).gone()}</span></td>
+              <td class="gone" rowspan="${grid.rows().size()}"><span>${grid.columns().get(n).gone()}</span></td>
             @endif
           @else
             <td>@template.dots(dots = row.cells().get(n))</td>
@@ -50,11 +50,11 @@
     @endfor
   </tbody>
   <tfoot>
-    @template.usageRow(name = "CPU", total = roll.total().get(0), grid = roll, meter = node -> node.use().cpu())
-    @template.usageRow(name = "Memory", total = roll.total().get(1), grid = roll, meter = node -> node.use().memory())
-    @template.usageRow(name = "Disk", total = roll.total().get(2), grid = roll, meter = node -> node.use().disk())
+    @template.usageRow(name = "CPU", total = grid.total().get(0), grid = grid, meter = node -> node.use().cpu())
+    @template.usageRow(name = "Memory", total = grid.total().get(1), grid = grid, meter = node -> node.use().memory())
+    @template.usageRow(name = "Disk", total = grid.total().get(2), grid = grid, meter = node -> node.use().disk())
   </tfoot>
 </table>
-@if(roll.more() > 0)
-  <p class="soft"><a href="/services">${roll.more()} more services</a></p>
+@if(grid.more() > 0)
+  <p class="soft"><a href="/services">${grid.more()} more services</a></p>
 @endif

@@ -1,5 +1,5 @@
 @import dev.muster.manager.dashboard.PlaceholderPage
-@param PlaceholderPage porch
+@param PlaceholderPage page
 @param String style
 @param String path
 @param String seconds
@@ -9,7 +9,7 @@
   <meta charset="utf-8">
   <meta name="viewport" content="width=device-width, initial-scale=1">
   <meta http-equiv="refresh" content="${seconds}">
-  <title>${porch.reason().sentence()} · Muster</title>
+  <title>${page.reason().sentence()} · Muster</title>
   <link rel="icon" href="data:,">
   <link rel="stylesheet" href="${style}">
 </head>
@@ -18,26 +18,26 @@
     <header class="say">
       <i class="m warn"></i>
       <div>
-        <h1>${porch.reason().sentence()}</h1>
-        <p>${porch.reason().advice()}</p>
+        <h1>${page.reason().sentence()}</h1>
+        <p>${page.reason().advice()}</p>
       </div>
     </header>
     <section class="part">
       @template.heading(title = "What to do")
       <div class="steps">
         <div>
-          <div class="cmd"><code>${porch.reason().command()}</code></div>
-          @if(!porch.more().isEmpty())
-            <p>${porch.more()}</p>
+          <div class="cmd"><code>${page.reason().command()}</code></div>
+          @if(!page.more().isEmpty())
+            <p>${page.more()}</p>
           @endif
         </div>
       </div>
     </section>
-    @if(!porch.others().isEmpty())
+    @if(!page.others().isEmpty())
       <section class="part">
         @template.heading(title = "Other managers")
         <ul>
-          @for(var other : porch.others())
+          @for(var other : page.others())
             <li><a href="${other.address()}${path}">${other.name()}</a></li>
           @endfor
         </ul>

@@ -1,6 +1,6 @@
 @import dev.muster.manager.dashboard.view.HealthView
 @param HealthView view
-@template.act(
+@template.dialog(
   id = "worker-token",
   path = "/do/rotate-token",
   title = "Make a new token for workers?",
@@ -8,7 +8,7 @@
   button = "Make a new token",
   fields = view.with("role", "worker"),
   content = @`<p>Nobody can join as a worker with the old one. Nodes that have joined stay.</p>`)
-@template.act(
+@template.dialog(
   id = "manager-token",
   path = "/do/rotate-token",
   title = "Make a new token for managers?",
@@ -16,7 +16,7 @@
   button = "Make a new token",
   fields = view.with("role", "manager"),
   content = @`<p>Nobody can join as a manager with the old one. Nodes that have joined stay.</p>`)
-@template.act(
+@template.dialog(
   id = "root",
   path = "/do/rotate-root",
   title = "Replace the root certificate of the cluster?",
@@ -30,7 +30,7 @@
     </p>
     @template.confirmation(label = "Type “replace the root”")
   `)
-@template.act(
+@template.dialog(
   id = "settings",
   path = "/do/settings",
   title = "Settings of the cluster",
