@@ -33,6 +33,8 @@ class TidyTest {
     private static final int MAX_TEMPLATE_LINE = 120;
     private static final Pattern BANNED_TYPE =
             Pattern.compile("(Abstract|Base)[A-Z].*|.*(Impl|Utils?|Helpers?|Info|Data)|(Common|Misc)[A-Z]?.*");
+    private static final Pattern BANNED_WORD = Pattern.compile("(?<![A-Z])MOST(?![A-Z])|Figures\\b");
+    private static final Pattern INDIRECT_TEST_NAME = Pattern.compile("(?<!private )void (who|what)[A-Z]\\w*");
     private static final Set<String> BANNED_PACKAGES = Set.of("util", "utils", "common", "helper", "helpers", "misc");
     private static final Pattern CLOCK_OR_RANDOMNESS = Pattern.compile(
             "\\b(Instant|LocalDateTime|ZonedDateTime|OffsetDateTime)\\.now\\(\\)|System\\.(nanoTime|currentTimeMillis)"
@@ -147,6 +149,16 @@ class TidyTest {
             }.scan(unit, null);
         }
         assertThat(banned).isEmpty();
+    }
+
+    @Test
+    void namesUseTheUsualWords() {
+        assertThat(offences(BANNED_WORD, f -> !f.endsWith("TidyTest.java")))
+                .as("say MAX and Metrics")
+                .isEmpty();
+        assertThat(offences(INDIRECT_TEST_NAME, TidyTest::isTest))
+                .as("begin a test's name with its subject or its verb")
+                .isEmpty();
     }
 
     @Test
