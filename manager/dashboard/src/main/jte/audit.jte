@@ -9,8 +9,8 @@
       <form class="bar-f" role="search" data-query>
         <input type="search" name="actor" value="${view.filters().get("actor")}" placeholder="who" aria-label="Who"
                list="people" size="10">
-        <input type="search" name="address" value="${view.filters().get("address")}" placeholder="from" aria-label="From"
-               size="10">
+        <input type="search" name="address" value="${view.filters().get("address")}" placeholder="from"
+               aria-label="From" size="10">
         <input type="search" name="action" value="${view.filters().get("action")}" placeholder="did" aria-label="Did"
                list="actions" size="14">
         <input type="search" name="object" value="${view.filters().get("object")}" placeholder="to" aria-label="To"

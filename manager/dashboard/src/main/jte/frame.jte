@@ -47,7 +47,8 @@
   </p>
 </header>
 @template.banner(freshness = frame.freshness())
-<main id="main" data-title="${frame.summary().title()} · ${frame.cluster()}" data-mark="${frame.summary().mark().css()}">
+<main id="main" data-title="${frame.summary().title()} · ${frame.cluster()}"
+      data-mark="${frame.summary().mark().css()}">
   <header class="say">
     <i class="m ${frame.summary().mark().css()}"></i>
     <div>

@@ -21,8 +21,9 @@
             @for(var dot : column.troubled())
               <i class="m ${dot.mark().css()}${dot.same() ? " same" : ""}" data-s="${dot.index()}"></i>
             @endfor
+            !{var healthy = column.healthy();}
             <%-- In one line: there are thousands of them. --%>
-            @for(var dot : column.healthy())<i class="ok${dot.same() ? " same" : ""}" data-s="${dot.index()}"></i>@endfor
+            @for(var dot : healthy)<i class="ok${dot.same() ? " same" : ""}" data-s="${dot.index()}"></i>@endfor
           </a>
         @endfor
       </div>
