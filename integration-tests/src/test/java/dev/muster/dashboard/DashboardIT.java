@@ -66,7 +66,7 @@ class DashboardIT {
 
     @Test
     @Order(3)
-    void whatTheOperatorMadeCanBeRemoved() {
+    void theOperatorsObjectsCanBeRemoved() {
         cluster.type(1, """
             muster service rm web slow book lost crash shop_cart &&
             muster user rm ann eve && muster config rm app.conf
