@@ -11,6 +11,7 @@ import dev.muster.api.Peer;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.http.Handler;
 import dev.muster.net.OverlayConfig;
 import dev.muster.rpc.Conversation;
@@ -48,7 +49,7 @@ public final class Agent implements AutoCloseable {
     private final StatusOutbox outbox;
     private final TaskControllers roster;
     private final LogShipper logs;
-    private final ExecServer execs;
+    private final CallServer calls = new CallServer();
     private final AssignmentApplier applier;
     private final TaskListener listener = new Listener();
     private final ReentrantLock lock = new ReentrantLock();
@@ -81,9 +82,12 @@ public final class Agent implements AutoCloseable {
         this.roster = new TaskControllers(node, listener);
         this.usage = new UsageMeter(host, node.runtime(), roster::running, node.nanoClock());
         this.logs = new LogShipper(roster, node.logs(), node.nanoClock());
-        this.execs = new ExecServer(
-                node.runtime(), node.events(), tasks, new VolumeAnswers(volumes), containers, node.nanoClock());
         this.applier = new AssignmentApplier(node.journal(), roster, node.networks(), networks, logs::tasksChanged);
+        var volumeAnswers = new VolumeAnswers(volumes);
+        calls.add(NodeCall.EXEC, new ExecServer(node.runtime(), node.events(), tasks, node.nanoClock())::handle);
+        calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
+        calls.addUnary(NodeCall.LIST_VOLUMES, volumeAnswers::list);
+        calls.addUnary(NodeCall.REMOVE_VOLUME, volumeAnswers::remove);
     }
 
     /** Forwards every task status to the managers. */
@@ -137,7 +141,7 @@ public final class Agent implements AutoCloseable {
                     applier,
                     outbox,
                     logs,
-                    execs,
+                    calls,
                     node.networks().wishes(),
                     node.journal(),
                     () -> description.get().toBuilder()
@@ -230,7 +234,7 @@ public final class Agent implements AutoCloseable {
 
     /** Runs a command in a local container for a client on this host. */
     public Conversation<ExecInput, ExecOutput> exec(ExecOrder order) {
-        return execs.open(order);
+        return calls.open(order.getNodeId(), NodeCall.EXEC, order);
     }
 
     /** The tasks of this node. */

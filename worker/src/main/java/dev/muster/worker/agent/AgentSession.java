@@ -7,6 +7,7 @@ import dev.muster.api.Durations;
 import dev.muster.api.Generation;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.KnownTable;
+import dev.muster.api.ListenRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.SessionMessage;
@@ -31,7 +32,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * One session with one manager, from registration to the first failure. Session messages, heartbeats, assignments,
- * statuses and log subscriptions each have a thread. When one thread fails, all end. Single use.
+ * statuses, calls and log subscriptions each have a thread. When one thread fails, all end. Single use.
  */
 final class AgentSession {
     private static final Logger LOG = System.getLogger(AgentSession.class.getName());
@@ -72,7 +73,7 @@ final class AgentSession {
     private final Owner owner;
     private final StatusOutbox outbox;
     private final LogShipper logs;
-    private final ExecServer execs;
+    private final CallServer calls;
     private final RequiredAttachments wishes;
     private final Supplier<NodeDescription> description;
     private final UsageReport usage;
@@ -87,7 +88,7 @@ final class AgentSession {
             Owner owner,
             StatusOutbox outbox,
             LogShipper logs,
-            ExecServer execs,
+            CallServer calls,
             RequiredAttachments wishes,
             Supplier<NodeDescription> description,
             UsageReport usage,
@@ -96,7 +97,7 @@ final class AgentSession {
         this.owner = owner;
         this.outbox = outbox;
         this.logs = logs;
-        this.execs = execs;
+        this.calls = calls;
         this.wishes = wishes;
         this.description = description;
         this.usage = usage;
@@ -122,6 +123,7 @@ final class AgentSession {
             duty("assignments", () -> followAssignments(sessionId));
             duty("statuses", () -> sendStatuses(sessionId));
             duty("attachments", () -> sendWishes(sessionId, first.getNode()));
+            duty("calls", () -> followCalls(sessionId));
             duty("subscriptions", () -> followSubscriptions(sessionId));
             over.await();
         } finally {
@@ -311,13 +313,28 @@ final class AgentSession {
         });
     }
 
+    private void followCalls(String sessionId) throws InterruptedException {
+        try (var stream =
+                link.listen(ListenRequest.newBuilder().setSessionId(sessionId).build())) {
+            while (true) {
+                calls.handle(stream.take(), link::accept);
+            }
+        } catch (LinkFailure e) {
+            if (!e.unknownCall()) {
+                throw e;
+            }
+            // This manager sends only legacy calls.
+            over.await();
+        }
+    }
+
     private void followSubscriptions(String sessionId) throws InterruptedException {
         try (var stream = link.subscriptions(
                 SubscriptionsRequest.newBuilder().setSessionId(sessionId).build())) {
             while (true) {
                 var message = stream.take();
                 if (message.getExec()) {
-                    execs.handle(message, link);
+                    LegacyCall.handle(message, link, calls);
                 } else {
                     logs.handle(message, link);
                 }

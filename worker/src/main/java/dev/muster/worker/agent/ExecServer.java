@@ -7,10 +7,7 @@ import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ExecStarted;
 import dev.muster.api.LetterCase;
-import dev.muster.api.SubscriptionMessage;
-import dev.muster.http.Handler;
 import dev.muster.rpc.Conversation;
-import dev.muster.rpc.LocalConversation;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ExecCommand;
@@ -19,24 +16,15 @@ import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.ContainerEvents;
 import dev.muster.worker.task.TaskNames;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/**
- * Executes the orders that users send through managers: commands in containers and operations on volumes. A manager
- * announces an order, and the node opens a conversation to fetch it. A command ends with that conversation, and
- * therefore with the session. Thread-safe.
- */
+/** Runs commands in containers. A command ends with its call, unless its client has detached. Thread-safe. */
 final class ExecServer {
-    private static final Logger LOG = System.getLogger(ExecServer.class.getName());
-
     /** The limit for concurrent commands. Each costs three threads. */
     static final int MAX = 64;
 
@@ -48,91 +36,26 @@ final class ExecServer {
     private final ContainerRuntime runtime;
     private final HostEvents events;
     private final Function<String, Optional<AssignedTask>> tasks;
-    private final VolumeAnswers volumes;
-    private final RelayedRequests requests;
     private final LongSupplier nanoClock;
     private final Semaphore places = new Semaphore(MAX);
-    private final Map<String, Conversation<ExecOutput, ExecInput>> running = new ConcurrentHashMap<>();
 
     /**
      * @param tasks finds a task, or a stand-alone container in that form, by its container's id
-     * @param containers handles all container requests other than commands
      */
     ExecServer(
             ContainerRuntime runtime,
             HostEvents events,
             Function<String, Optional<AssignedTask>> tasks,
-            VolumeAnswers volumes,
-            Handler containers,
             LongSupplier nanoClock) {
         this.runtime = runtime;
         this.events = events;
         this.tasks = tasks;
-        this.volumes = volumes;
-        this.requests = new RelayedRequests(containers);
         this.nanoClock = nanoClock;
     }
 
-    /** Fetches an announced command, or ends it. */
-    void handle(SubscriptionMessage message, ManagerLink link) {
-        if (message.getClose()) {
-            Optional.ofNullable(running.get(message.getId())).ifPresent(Conversation::close);
-        } else {
-            Thread.ofVirtual().name("exec-" + message.getId()).start(() -> serve(message.getId(), link));
-        }
-    }
-
-    private void serve(String id, ManagerLink link) {
-        try (var manager = link.exec()) {
-            running.put(id, manager);
-            manager.send(ExecOutput.newBuilder().setId(id).build());
-            var order = manager.next();
-            if (order.isPresent()) {
-                answer(order.get(), manager);
-            }
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "command {0} was broken off: {1}", id, e.getMessage());
-        } finally {
-            running.remove(id);
-        }
-    }
-
-    /** Runs a command for a client on this host. */
-    Conversation<ExecInput, ExecOutput> open(ExecOrder order) {
-        var both = LocalConversation.<ExecInput, ExecOutput>open();
-        Thread.ofVirtual().name("exec-local").start(() -> {
-            try (var answering = both.answering()) {
-                answer(ExecInput.newBuilder().setOrder(order).build(), answering);
-            } catch (IOException e) {
-                LOG.log(Level.DEBUG, "a command was broken off: {0}", e.getMessage());
-            }
-        });
-        return both.asking();
-    }
-
-    private void answer(ExecInput order, Conversation<ExecOutput, ExecInput> asking) throws IOException {
-        try {
-            var answer = ExecOutput.newBuilder();
-            switch (order.getInputCase()) {
-                case VOLUMES -> answer.setVolumes(volumes.to(order.getVolumes()));
-                case ORDER ->
-                    answer.setEnd(
-                            order.getOrder().hasRequest()
-                                    ? requests.answer(order.getOrder().getRequest(), asking)
-                                    : run(order.getOrder(), asking));
-                case DATA, END_OF_DATA, SIZE, LET_GO, INPUT_NOT_SET -> {
-                    return;
-                }
-            }
-            asking.send(answer.build());
-            asking.end();
-            // Sent messages are delivered only if the call stays open until the manager ends it.
-            while (asking.next().isPresent()) {
-                LOG.log(Level.TRACE, "a command has ended: its input is dropped");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Returns when the command has ended. */
+    void handle(ExecOrder order, Conversation<ExecOutput, ExecInput> caller) throws IOException, InterruptedException {
+        caller.send(ExecOutput.newBuilder().setEnd(run(order, caller)).build());
     }
 
     private ExecEnd run(ExecOrder order, Conversation<ExecOutput, ExecInput> manager)

@@ -5,13 +5,17 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
 import dev.muster.api.AttachContainersRequest;
 import dev.muster.api.AttachContainersResponse;
+import dev.muster.api.CallAnnouncement;
+import dev.muster.api.CallFrame;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.ExecGrpc;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
+import dev.muster.api.ListenRequest;
 import dev.muster.api.LogBrokerGrpc;
+import dev.muster.api.NodeChannelGrpc;
 import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
 import dev.muster.api.SessionMessage;
@@ -91,8 +95,19 @@ final class ManagerLink implements AutoCloseable {
         LogBrokerGrpc.newStub(channel).publish(observer);
     }
 
-    /** Opens the conversation for one command that the manager has for this node. */
-    Conversation<ExecOutput, ExecInput> exec() {
+    MessageStream<ListenRequest, CallAnnouncement> listen(ListenRequest request) {
+        var stream = new MessageStream<ListenRequest, CallAnnouncement>(address);
+        NodeChannelGrpc.newStub(channel).listen(request, stream);
+        return stream;
+    }
+
+    /** Opens the conversation for one call that the manager has announced. */
+    Conversation<CallFrame, CallFrame> accept() {
+        return GrpcConversation.open(NodeChannelGrpc.newStub(channel)::accept);
+    }
+
+    /** The same for a {@link LegacyCall}. */
+    Conversation<ExecOutput, ExecInput> legacyExec() {
         return GrpcConversation.open(ExecGrpc.newStub(channel)::serve);
     }
 

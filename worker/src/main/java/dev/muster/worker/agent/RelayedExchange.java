@@ -2,9 +2,9 @@ package dev.muster.worker.agent;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ContainerRequest;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.Filter;
+import dev.muster.api.RelayInput;
+import dev.muster.api.RelayOutput;
 import dev.muster.api.ResponseHead;
 import dev.muster.http.Duplex;
 import dev.muster.http.Exchange;
@@ -31,14 +31,14 @@ final class RelayedExchange implements Exchange {
     private static final int PIECE_BYTES = 32 * 1024;
 
     private final ContainerRequest request;
-    private final Conversation<ExecOutput, ExecInput> manager;
+    private final Conversation<RelayOutput, RelayInput> manager;
     private final InputStream body;
     private final ResponseHead.Builder head = ResponseHead.newBuilder();
     private final List<Runnable> onGone = new ArrayList<>();
     private boolean gone;
     private boolean answered;
 
-    RelayedExchange(ContainerRequest request, Conversation<ExecOutput, ExecInput> manager) {
+    RelayedExchange(ContainerRequest request, Conversation<RelayOutput, RelayInput> manager) {
         this.request = request;
         this.manager = manager;
         this.body = new Said();
@@ -155,7 +155,7 @@ final class RelayedExchange implements Exchange {
             throw new IllegalStateException("the request has been answered already");
         }
         answered = true;
-        manager.send(ExecOutput.newBuilder()
+        manager.send(RelayOutput.newBuilder()
                 .setHead(head.setStatus(status)
                         .setContentType(contentType)
                         .setForm(form)
@@ -219,7 +219,7 @@ final class RelayedExchange implements Exchange {
             while (at == piece.size() && !ended) {
                 var next = manager.next();
                 ended = next.isEmpty() || next.get().getEndOfData();
-                piece = next.map(ExecInput::getData).orElse(ByteString.EMPTY);
+                piece = next.map(RelayInput::getData).orElse(ByteString.EMPTY);
                 at = 0;
             }
             int count = Math.min(length, piece.size() - at);
@@ -242,8 +242,8 @@ final class RelayedExchange implements Exchange {
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
             for (int done = 0; done < length; done += PIECE_BYTES) {
-                manager.send(ExecOutput.newBuilder()
-                        .setStdout(ByteString.copyFrom(source, offset + done, Math.min(PIECE_BYTES, length - done)))
+                manager.send(RelayOutput.newBuilder()
+                        .setData(ByteString.copyFrom(source, offset + done, Math.min(PIECE_BYTES, length - done)))
                         .build());
             }
         }

@@ -1,12 +1,13 @@
 package dev.muster.worker.agent;
 
 import dev.muster.api.ContainerRequest;
-import dev.muster.api.ExecEnd;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
+import dev.muster.api.RelayInput;
+import dev.muster.api.RelayOutput;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpProtocol;
 import dev.muster.rpc.Conversation;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -26,13 +27,14 @@ final class RelayedRequests {
     }
 
     /** Returns when the response is complete. */
-    ExecEnd answer(ContainerRequest request, Conversation<ExecOutput, ExecInput> manager) {
+    void handle(ContainerRequest request, Conversation<RelayOutput, RelayInput> manager) {
         var exchange = new RelayedExchange(request, manager);
         var over = new CountDownLatch(1);
         Thread.ofVirtual().name("request-pulse").start(() -> pulse(manager, over, exchange));
         try {
-            boolean whole = protocol.serve(exchange);
-            return ExecEnd.newBuilder().setExitCode(whole ? 0 : 1).build();
+            if (!protocol.serve(exchange)) {
+                throw new RpcFailure(RpcCode.UNAVAILABLE, "the response is incomplete");
+            }
         } finally {
             over.countDown();
             // Clear an interrupt that was meant for this response, so that it does not affect later work.
@@ -41,10 +43,10 @@ final class RelayedRequests {
     }
 
     private static void pulse(
-            Conversation<ExecOutput, ExecInput> manager, CountDownLatch over, RelayedExchange exchange) {
+            Conversation<RelayOutput, RelayInput> manager, CountDownLatch over, RelayedExchange exchange) {
         try {
             while (!over.await(PULSE.toNanos(), TimeUnit.NANOSECONDS)) {
-                manager.send(ExecOutput.getDefaultInstance());
+                manager.send(RelayOutput.getDefaultInstance());
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "the client no longer waits for an answer: {0}", e.getMessage());

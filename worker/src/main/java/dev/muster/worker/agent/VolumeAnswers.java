@@ -1,12 +1,13 @@
 package dev.muster.worker.agent;
 
 import dev.muster.api.ListVolumesRequest;
+import dev.muster.api.ListVolumesResponse;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.RemoveVolumeRequest;
+import dev.muster.api.RemoveVolumeResponse;
 import dev.muster.api.Timestamps;
-import dev.muster.api.VolumeAnswer;
-import dev.muster.api.VolumeOrder;
-import dev.muster.api.VolumeRefusal;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
 import dev.muster.worker.volume.NodeVolumes;
 import dev.muster.worker.volume.Volume;
 import dev.muster.worker.volume.VolumeFailure;
@@ -23,22 +24,15 @@ final class VolumeAnswers {
         this.volumes = volumes;
     }
 
-    VolumeAnswer to(VolumeOrder order) {
+    ListVolumesResponse list(ListVolumesRequest request) {
         try {
-            return switch (order.getOrderCase()) {
-                case LIST -> list(order.getList());
-                case REMOVE -> remove(order.getRemove());
-                case ORDER_NOT_SET ->
-                    refusal(
-                            VolumeRefusal.Kind.UNKNOWN_ORDER,
-                            "this node runs an earlier version, which does not support this volume operation");
-            };
+            return find(request);
         } catch (VolumeFailure e) {
-            return refusal(kind(e.kind()), String.valueOf(e.getMessage()));
+            throw failure(e);
         }
     }
 
-    private VolumeAnswer list(ListVolumesRequest request) {
+    private ListVolumesResponse find(ListVolumesRequest request) {
         List<Volume> found = request.getNamesCount() == 0
                 ? volumes.list()
                 : new TreeSet<>(request.getNamesList())
@@ -47,7 +41,7 @@ final class VolumeAnswers {
                                 .flatMap(Optional::stream)
                                 .toList();
         var users = volumes.users();
-        var answer = VolumeAnswer.newBuilder();
+        var answer = ListVolumesResponse.newBuilder();
         found.forEach(volume ->
                 answer.addVolumes(describe(volume, users.getOrDefault(volume.name(), Set.of()), request.getSizes())));
         return answer.build();
@@ -71,22 +65,21 @@ final class VolumeAnswers {
         return described.build();
     }
 
-    private VolumeAnswer remove(RemoveVolumeRequest request) {
-        volumes.remove(request.getName(), request.getForce());
-        return VolumeAnswer.getDefaultInstance();
+    RemoveVolumeResponse remove(RemoveVolumeRequest request) {
+        try {
+            volumes.remove(request.getName(), request.getForce());
+            return RemoveVolumeResponse.getDefaultInstance();
+        } catch (VolumeFailure e) {
+            throw failure(e);
+        }
     }
 
-    private static VolumeRefusal.Kind kind(VolumeFailure.Kind kind) {
-        return switch (kind) {
-            case NOT_FOUND -> VolumeRefusal.Kind.NOT_FOUND;
-            case IN_USE -> VolumeRefusal.Kind.IN_USE;
-            case INVALID, UNSUPPORTED, IO -> VolumeRefusal.Kind.FAILED;
+    private static RpcFailure failure(VolumeFailure failure) {
+        var code = switch (failure.kind()) {
+            case NOT_FOUND -> RpcCode.NOT_FOUND;
+            case IN_USE -> RpcCode.FAILED_PRECONDITION;
+            case INVALID, UNSUPPORTED, IO -> RpcCode.UNKNOWN;
         };
-    }
-
-    private static VolumeAnswer refusal(VolumeRefusal.Kind kind, String text) {
-        return VolumeAnswer.newBuilder()
-                .setRefusal(VolumeRefusal.newBuilder().setKind(kind).setText(text))
-                .build();
+        return new RpcFailure(code, String.valueOf(failure.getMessage()));
     }
 }

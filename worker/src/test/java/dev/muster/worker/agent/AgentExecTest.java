@@ -12,6 +12,9 @@ import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.CallAnnouncement;
+import dev.muster.api.CallFrame;
+import dev.muster.api.CallStart;
 import dev.muster.api.Durations;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
@@ -19,9 +22,11 @@ import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.TerminalSize;
+import dev.muster.api.channel.CallFrames;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.FakeCommand;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,14 +37,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exec commands that a manager sends to a node, from the notification to their end. */
+/** Exec commands that a manager sends to a node, from the announcement to their end, with and without the channel. */
 @Timeout(30)
 @Tag("kernel")
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
 class AgentExecTest {
     @TempDir
     Path directory;
 
+    @Parameter
+    boolean hasChannel;
+
+    private StreamObserver<CallAnnouncement> announcements;
     private AgentLab node;
     private FakeManager manager;
 
@@ -47,7 +61,9 @@ class AgentExecTest {
     void runATask() throws Exception {
         node = new AgentLab(directory);
         manager = node.manager();
+        manager.hasChannel = hasChannel;
         node.connect(manager.address());
+        announcements = manager.listeners.take();
         awaitSession(manager);
         await("subscriptions", manager::hasSubscriptions);
         manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
@@ -59,12 +75,30 @@ class AgentExecTest {
         node.close();
     }
 
-    private static SubscriptionMessage.Builder notice() {
-        return SubscriptionMessage.newBuilder().setId("e1").setExec(true);
+    private void announce(boolean cancel) {
+        if (hasChannel) {
+            announcements.onNext(
+                    CallAnnouncement.newBuilder().setId("e1").setCancel(cancel).build());
+        } else {
+            manager.subscribe(SubscriptionMessage.newBuilder()
+                    .setId("e1")
+                    .setExec(true)
+                    .setClose(cancel)
+                    .build());
+        }
     }
 
     private Conversation<ExecInput, ExecOutput> order(ExecOrder.Builder order) throws Exception {
-        manager.subscribe(notice().build());
+        announce(false);
+        if (hasChannel) {
+            var frames = manager.accepted.take();
+            assertThat(frames.next().map(CallFrame::getId)).contains("e1");
+            var start = CallStart.newBuilder()
+                    .setCall("Exec")
+                    .setRequest(order.setTask(id(1)).build().toByteString());
+            frames.send(CallFrame.newBuilder().setStart(start).build());
+            return CallFrames.typed(frames, ExecOutput.parser());
+        }
         var conversation = manager.execs.take();
         assertThat(conversation.next().map(ExecOutput::getId)).contains("e1");
         conversation.send(ExecInput.newBuilder().setOrder(order.setTask(id(1))).build());
@@ -127,7 +161,7 @@ class AgentExecTest {
     void aCommandEndsWhenNobodyFollowsIt() throws Exception {
         order(command("sleep", "1000"));
         var command = begun();
-        manager.subscribe(notice().setClose(true).build());
+        announce(true);
         assertThat(command.exit.get()).isEqualTo(137);
     }
 

@@ -4,6 +4,8 @@ import dev.muster.api.AnnounceRestartRequest;
 import dev.muster.api.AnnounceRestartResponse;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.AssignmentsRequest;
+import dev.muster.api.CallAnnouncement;
+import dev.muster.api.CallFrame;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.Durations;
 import dev.muster.api.ExecGrpc;
@@ -13,8 +15,10 @@ import dev.muster.api.Generation;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
 import dev.muster.api.KnownTable;
+import dev.muster.api.ListenRequest;
 import dev.muster.api.LogBrokerGrpc;
 import dev.muster.api.Node;
+import dev.muster.api.NodeChannelGrpc;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeStatus;
 import dev.muster.api.Peer;
@@ -85,7 +89,16 @@ public final class FakeManager implements AutoCloseable {
     /** Heartbeats that told what the node uses. */
     public final List<HeartbeatRequest> usages = new CopyOnWriteArrayList<>();
 
-    /** Conversations with nodes that have come for a command. */
+    /** Conversations with nodes that accept a call. */
+    public final BlockingQueue<Conversation<CallFrame, CallFrame>> accepted = new LinkedBlockingQueue<>();
+
+    /** The streams of announcements that agents have opened. */
+    public final BlockingQueue<StreamObserver<CallAnnouncement>> listeners = new LinkedBlockingQueue<>();
+
+    /** False for a manager that has only the legacy service. */
+    public volatile boolean hasChannel = true;
+
+    /** Conversations with nodes that accept a legacy call. */
     public final BlockingQueue<Conversation<ExecInput, ExecOutput>> execs = new LinkedBlockingQueue<>();
 
     public final AtomicInteger restarts = new AtomicInteger();
@@ -112,6 +125,7 @@ public final class FakeManager implements AutoCloseable {
                 .sslContext(cluster.tls("manager1", NodeRole.ROLE_MANAGER).server())
                 .addService(new Dispatcher())
                 .addService(new Broker())
+                .addService(new Calls())
                 .addService(new Exec())
                 .executor(Executors.newVirtualThreadPerTaskExecutor())
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
@@ -298,6 +312,23 @@ public final class FakeManager implements AutoCloseable {
                     response.onCompleted();
                 }
             };
+        }
+    }
+
+    private final class Calls extends NodeChannelGrpc.NodeChannelImplBase {
+        @Override
+        public void listen(ListenRequest request, StreamObserver<CallAnnouncement> responses) {
+            if (!hasChannel) {
+                responses.onError(Status.UNIMPLEMENTED.asRuntimeException());
+            }
+            listeners.add(responses);
+        }
+
+        @Override
+        public StreamObserver<CallFrame> accept(StreamObserver<CallFrame> requests) {
+            var conversation = GrpcConversation.<CallFrame, CallFrame>serve(requests);
+            accepted.add(conversation);
+            return conversation.requests();
         }
     }
 

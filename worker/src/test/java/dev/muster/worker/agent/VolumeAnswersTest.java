@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.RemoveVolumeRequest;
-import dev.muster.api.VolumeOrder;
-import dev.muster.api.VolumeRefusal;
+import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.NodeVolumes;
@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,12 +40,17 @@ class VolumeAnswersTest {
     }
 
     private List<NodeVolume> list(ListVolumesRequest.Builder request) {
-        return answers.to(VolumeOrder.newBuilder().setList(request).build()).getVolumesList();
+        return answers.list(request.build()).getVolumesList();
     }
 
-    private VolumeRefusal remove(String name) {
-        var request = RemoveVolumeRequest.newBuilder().setName(name);
-        return answers.to(VolumeOrder.newBuilder().setRemove(request).build()).getRefusal();
+    /** The code of the failure; empty on success. */
+    private Optional<RpcCode> remove(String name) {
+        try {
+            answers.remove(RemoveVolumeRequest.newBuilder().setName(name).build());
+            return Optional.empty();
+        } catch (RpcFailure e) {
+            return Optional.of(e.code());
+        }
     }
 
     @Test
@@ -73,17 +79,11 @@ class VolumeAnswersTest {
     @Test
     void removesWhatNobodyUsesAndNothingElse() {
         volumes.adopt("task1", "data");
-        assertThat(remove("data").getKind()).isEqualTo(VolumeRefusal.Kind.IN_USE);
+        assertThat(remove("data")).contains(RpcCode.FAILED_PRECONDITION);
         volumes.release("task1", false);
-        assertThat(remove("data")).isEqualTo(VolumeRefusal.getDefaultInstance());
-        assertThat(remove("data").getKind()).isEqualTo(VolumeRefusal.Kind.NOT_FOUND);
-        assertThat(remove("../volumes/logs").getKind()).isEqualTo(VolumeRefusal.Kind.NOT_FOUND);
+        assertThat(remove("data")).isEmpty();
+        assertThat(remove("data")).contains(RpcCode.NOT_FOUND);
+        assertThat(remove("../volumes/logs")).contains(RpcCode.NOT_FOUND);
         assertThat(volumes.list()).hasSize(1);
-    }
-
-    @Test
-    void anOrderOfALaterVersionIsRefused() {
-        assertThat(answers.to(VolumeOrder.getDefaultInstance()).getRefusal().getKind())
-                .isEqualTo(VolumeRefusal.Kind.UNKNOWN_ORDER);
     }
 }

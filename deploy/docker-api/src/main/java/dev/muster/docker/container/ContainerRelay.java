@@ -6,6 +6,7 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.Filter;
 import dev.muster.api.ResponseHead;
+import dev.muster.api.channel.CallFailure;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.Duplex;
 import dev.muster.http.Exchange;
@@ -87,18 +88,25 @@ public final class ContainerRelay {
     }
 
     private void hear() throws IOException {
-        for (var next = node.next(); next.isPresent(); next = node.next()) {
-            var said = next.get();
-            if (said.hasHead()) {
-                begin(said.getHead());
-            } else if (said.hasStdout() && out != null) {
-                said.getStdout().writeTo(out);
-            } else if (said.hasEnd()) {
-                end(said);
-                return;
+        try {
+            for (var next = node.next(); next.isPresent(); next = node.next()) {
+                var said = next.get();
+                if (said.hasHead()) {
+                    begin(said.getHead());
+                } else if (said.hasStdout() && out != null) {
+                    said.getStdout().writeTo(out);
+                }
             }
+        } catch (CallFailure e) {
+            throw broken(e.text());
         }
-        throw broken("its node has closed the connection");
+        if (!exchange.answered()) {
+            throw broken("its node has sent no response");
+        }
+        if (out != null) {
+            out.flush();
+            out.close();
+        }
     }
 
     private void begin(ResponseHead head) throws IOException {
@@ -125,21 +133,7 @@ public final class ContainerRelay {
         }
     }
 
-    private void end(ExecOutput said) throws IOException {
-        if (!exchange.answered()) {
-            var why = said.getEnd().getError();
-            throw broken(why.isEmpty() ? "its node runs an older version, which cannot do that" : why);
-        }
-        if (said.getEnd().getExitCode() != 0) {
-            // The response is incomplete: breaking the connection is the only way to tell the client.
-            throw new IOException("the response of the container's node is incomplete");
-        }
-        if (out != null) {
-            out.flush();
-            out.close();
-        }
-    }
-
+    /** Once a response has begun, breaking the connection is the only way to tell the client. */
     private IOException broken(String why) {
         if (!exchange.answered()) {
             throw new HttpFailure(503, "the container cannot be reached: " + why);

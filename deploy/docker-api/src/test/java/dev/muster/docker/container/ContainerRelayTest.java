@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.muster.api.CallFrame;
 import dev.muster.api.ContainerRequest;
-import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.Filter;
+import dev.muster.api.RelayInput;
+import dev.muster.api.RelayOutput;
 import dev.muster.api.ResponseHead;
+import dev.muster.api.channel.CallFrames;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.gate.AskedExchange;
+import dev.muster.rpc.Conversation;
 import dev.muster.rpc.LocalConversation;
+import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.util.Map;
@@ -24,7 +29,9 @@ import org.junit.jupiter.api.Timeout;
 /** The test plays the node. */
 @Timeout(20)
 class ContainerRelayTest {
-    private final LocalConversation.Pair<ExecInput, ExecOutput> both = LocalConversation.open();
+    private final LocalConversation.Pair<CallFrame, CallFrame> both = LocalConversation.open();
+    private final Conversation<ExecInput, ExecOutput> call = CallFrames.typed(both.asking(), ExecOutput.parser());
+    private final Conversation<RelayOutput, RelayInput> node = CallFrames.typed(both.answering(), RelayInput.parser());
 
     @Test
     void aRequestSaysWhoAsksAndWhat() {
@@ -48,25 +55,20 @@ class ContainerRelayTest {
         var exchange = new AskedExchange("PUT", "/", Map.of(), "content");
         Thread.ofVirtual().start(() -> {
             try {
-                var said = both.answering().next().orElseThrow().getData();
+                var said = node.next().orElseThrow().getData();
                 var head = ResponseHead.newBuilder()
                         .setStatus(201)
                         .setContentType("text/plain")
-                        .putHeaders(
-                                "Ended",
-                                "" + both.answering().next().orElseThrow().getEndOfData())
+                        .putHeaders("Ended", "" + node.next().orElseThrow().getEndOfData())
                         .setBody(said.concat(ByteString.copyFromUtf8(" taken")));
-                both.answering().send(ExecOutput.newBuilder().setHead(head).build());
-                both.answering().send(ExecOutput.getDefaultInstance());
-                both.answering()
-                        .send(ExecOutput.newBuilder()
-                                .setEnd(ExecEnd.getDefaultInstance())
-                                .build());
+                node.send(RelayOutput.newBuilder().setHead(head).build());
+                node.send(RelayOutput.getDefaultInstance());
+                both.answering().send(CallFrames.SUCCESS);
             } catch (IOException e) {
                 throw new IllegalStateException(e);
             }
         });
-        ContainerRelay.run(exchange, both.asking());
+        ContainerRelay.run(exchange, call);
         assertThat(exchange.status()).isEqualTo(201);
         assertThat(exchange.answer()).isEqualTo("content taken");
         assertThat(exchange.answeredHeader("Ended")).isEqualTo("true");
@@ -74,11 +76,8 @@ class ContainerRelayTest {
 
     @Test
     void whyANodeCannotBeReachedIsTold() throws IOException {
-        both.answering()
-                .send(ExecOutput.newBuilder()
-                        .setEnd(ExecEnd.newBuilder().setExitCode(1).setError("node w1 is not available"))
-                        .build());
-        assertThatThrownBy(() -> ContainerRelay.run(new AskedExchange(), both.asking()))
+        both.answering().send(CallFrames.failure(RpcCode.UNAVAILABLE, "node w1 is not available"));
+        assertThatThrownBy(() -> ContainerRelay.run(new AskedExchange(), call))
                 .isInstanceOf(HttpFailure.class)
                 .hasMessage("the container cannot be reached: node w1 is not available");
     }

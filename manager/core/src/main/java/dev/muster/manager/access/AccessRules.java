@@ -8,6 +8,7 @@ import dev.muster.api.LogBrokerGrpc;
 import dev.muster.api.MembershipGrpc;
 import dev.muster.api.NodeCaGrpc;
 import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeChannelGrpc;
 import dev.muster.api.ProposalsGrpc;
 import dev.muster.api.ReadsGrpc;
 import dev.muster.api.UsagesGrpc;
@@ -116,7 +117,8 @@ public final class AccessRules {
                 UsagesGrpc.getLatestUsageMethod(),
                 UsagesGrpc.getUsageHistoryMethod(),
                 UsagesGrpc.getTaskUsageHistoryMethod());
-        put(rules, Rule.MANAGERS, ExecGrpc.getAskMethod());
+        put(rules, Rule.MANAGERS, NodeChannelGrpc.getOpenMethod(), ExecGrpc.getAskMethod());
+        put(rules, Rule.ANY_NODE, NodeChannelGrpc.getListenMethod(), NodeChannelGrpc.getAcceptMethod());
         put(rules, Rule.ANY_NODE, ExecGrpc.getServeMethod());
     }
 

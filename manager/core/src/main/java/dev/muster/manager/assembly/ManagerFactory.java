@@ -47,7 +47,7 @@ public final class ManagerFactory {
                     .orElseThrow(() -> new ManagerFailure(config.directory() + " holds no manager's state"));
             return start(place, keys.ring());
         } catch (RaftException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -110,7 +110,7 @@ public final class ManagerFactory {
             manager.start();
             return manager;
         } catch (RaftException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
     }
 }

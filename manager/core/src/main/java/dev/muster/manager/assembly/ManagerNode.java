@@ -3,20 +3,21 @@ package dev.muster.manager.assembly;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Peer;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.ca.NodeAdmission;
 import dev.muster.manager.ca.NodeCaEndpoint;
+import dev.muster.manager.channel.CallRouter;
+import dev.muster.manager.channel.ChannelEndpoint;
+import dev.muster.manager.channel.LegacyExecEndpoint;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.container.ExecSource;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.LogsEndpoint;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
-import dev.muster.manager.exec.ExecBroker;
-import dev.muster.manager.exec.ExecEndpoint;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.logs.LogBrokerEndpoint;
 import dev.muster.manager.loop.LeaderTerm;
@@ -24,7 +25,6 @@ import dev.muster.manager.loop.LeaderTerms;
 import dev.muster.manager.membership.MembershipEndpoint;
 import dev.muster.manager.metrics.ServiceMetrics;
 import dev.muster.manager.metrics.TaskWatch;
-import dev.muster.manager.peer.LeaderExecs;
 import dev.muster.manager.peer.LeaderLink;
 import dev.muster.manager.peer.LeaderLogs;
 import dev.muster.manager.peer.LeaderProposer;
@@ -132,20 +132,22 @@ public final class ManagerNode implements AutoCloseable {
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
         this.lockWatch = new LockWatch(keys, states, around.identitySeal());
         var leaderLogs = new LeaderLogs(link);
-        var execs = new ExecBroker(logs::tell, states, sources.nanoTime(), sources.secureRandom());
-        var leaderExecs = new LeaderExecs(link);
+        var legacy = new LegacyExecEndpoint(logs::tell, states, sources.nanoTime(), sources.secureRandom());
+        var calls =
+                new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
+        var nodes = new CallRouter(link::channel, calls);
         this.control = control(
                 (selector, options, sink) -> {
                     if (!leaderLogs.read(selector, options, sink)) {
                         logs.read(selector, options, sink);
                     }
                 },
-                order -> leaderExecs.open(order).orElseGet(() -> execs.open(order)));
+                nodes);
         var writer = new Writer(proposer, states, sources.clock());
         var admission = new NodeAdmission(
                 writer, sources.clock(), new Signers(outside(), sources.secureRandom(), sources.clock()));
         // A request from another manager is meant for the agents connected here, so it is not forwarded again.
-        var own = control(logs::read, execs::open).logs();
+        var own = control(logs::read, nodes).logs();
         this.server = new ManagerServer(
                 config.listen(),
                 tls,
@@ -160,7 +162,8 @@ public final class ManagerNode implements AutoCloseable {
                         new UsageEndpoint(usages, dispatcher::serves),
                         dispatcher,
                         new LogBrokerEndpoint(logs, dispatcher::isCurrent),
-                        new ExecEndpoint(execs)));
+                        calls,
+                        legacy));
     }
 
     /**
@@ -172,7 +175,7 @@ public final class ManagerNode implements AutoCloseable {
         try {
             raft.start(terms);
         } catch (RaftException e) {
-            throw new ManagerFailure(e.getMessage(), e);
+            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
         readiness.start();
         lockWatch.start();
@@ -187,12 +190,12 @@ public final class ManagerNode implements AutoCloseable {
     /** A manager with a full disk cannot continue, but can start again when there is free space. */
     private static void failed(ManagerContext around, Throwable cause) {
         boolean temporary = cause instanceof RaftException raft && raft.temporary();
-        around.failed().accept(temporary ? new ManagerFailure(cause.getMessage(), cause) : cause);
+        around.failed().accept(temporary ? new ManagerFailure(String.valueOf(cause.getMessage()), cause) : cause);
     }
 
-    private Control control(LogSource logs, ExecSource execs) {
+    private Control control(LogSource logs, NodeChannel nodes) {
         var random = sources.secureRandom();
-        return Control.of(proposer, states, images, logs, execs, outside(), sources.clock(), random, random);
+        return Control.of(proposer, states, images, logs, nodes, outside(), sources.clock(), random, random);
     }
 
     private CfsslAuthority outside() {

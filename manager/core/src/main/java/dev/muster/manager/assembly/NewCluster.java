@@ -120,7 +120,7 @@ public final class NewCluster {
             return root.setCertificatePem(ByteString.copyFrom(Pem.certificates(List.of(outside))))
                     .build();
         } catch (TrustFailure e) {
-            throw ControlFailure.invalid(e.getMessage());
+            throw ControlFailure.invalid(String.valueOf(e.getMessage()));
         }
     }
 
@@ -141,7 +141,7 @@ public final class NewCluster {
                     chain,
                     TrustRoots.read(root.getCertificatePem().toByteArray()));
         } catch (TrustFailure e) {
-            throw ControlFailure.unavailable(e.getMessage());
+            throw ControlFailure.unavailable(String.valueOf(e.getMessage()));
         }
     }
 

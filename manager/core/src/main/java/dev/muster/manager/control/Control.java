@@ -1,7 +1,7 @@
 package dev.muster.manager.control;
 
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.container.ContainerCalls;
-import dev.muster.manager.control.container.ExecSource;
 import dev.muster.manager.control.container.Execs;
 import dev.muster.manager.control.container.Volumes;
 import dev.muster.manager.control.log.LogSource;
@@ -68,7 +68,7 @@ public record Control(
             ClusterStates states,
             ImageResolver images,
             LogSource logs,
-            ExecSource execs,
+            NodeChannel nodes,
             ExternalAuthority outside,
             InstantSource clock,
             RandomGenerator random,
@@ -84,11 +84,11 @@ public record Control(
                 new Secrets(transactions, clock, random),
                 new Configs(transactions, clock, random),
                 new Networks(transactions, random),
-                new Volumes(transactions, execs),
+                new Volumes(transactions, nodes),
                 new Stacks(transactions, pins, clock, random),
                 new Logs(transactions, logs),
-                new Execs(transactions, execs),
-                new ContainerCalls(transactions, execs),
+                new Execs(transactions, nodes),
+                new ContainerCalls(transactions, nodes),
                 new Clients(transactions, new ApiSigner(secureRandom, clock), clock),
                 new Audit(transactions),
                 users,

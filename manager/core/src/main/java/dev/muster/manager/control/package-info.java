@@ -9,7 +9,7 @@
  * <p>May depend on {@code state}, {@code dev.muster.api}, {@code dev.muster.rpc} and gRPC; never on its siblings, with
  * which it communicates only through the state. Images are resolved through
  * {@link dev.muster.manager.control.service.ImageResolver}, logs read through {@link dev.muster.manager.control.log.LogSource}, and
- * commands run in containers through {@link dev.muster.manager.control.container.ExecSource}. Start reading at
+ * nodes called through {@link dev.muster.api.channel.NodeChannel}. Start reading at
  * {@link dev.muster.manager.control.Control}, then {@link dev.muster.manager.control.service.Services}.
  */
 @NullMarked

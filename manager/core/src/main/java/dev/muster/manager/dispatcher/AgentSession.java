@@ -3,6 +3,7 @@ package dev.muster.manager.dispatcher;
 import dev.muster.api.SessionMessage;
 import dev.muster.manager.state.ClusterState;
 import io.grpc.StatusRuntimeException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ final class AgentSession {
 
     /** Whether this is the last message that the agent was sent. */
     boolean knows(SessionMessage forAll) {
-        return forAll.equals(told);
+        return Objects.equals(forAll, told);
     }
 
     synchronized Optional<AssignmentFeed> feed() {

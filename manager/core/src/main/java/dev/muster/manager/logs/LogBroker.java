@@ -114,7 +114,7 @@ public final class LogBroker {
         }
     }
 
-    /** Sends a node a message that is not about logs, on the same stream. False if the node is not connected. */
+    /** Sends a node the announcement of a legacy exec. False if the node is not connected. */
     public boolean tell(String nodeId, SubscriptionMessage message) {
         var agent = agent(nodeId);
         agent.ifPresent(link -> link.send(message));

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  */
 public record LeaderLink(PeerLinks links, Supplier<Optional<String>> leader) {
     /** A channel to the leader; empty if no leader is known, or if this manager leads. */
-    Optional<ManagedChannel> channel() {
+    public Optional<ManagedChannel> channel() {
         return leader.get().flatMap(links::to);
     }
 }

@@ -94,6 +94,10 @@ class EveryCallTest {
                         .filter(call ->
                                 !call.startsWith("muster.v1.Dispatcher/") && !call.startsWith("muster.v1.LogBroker/")))
                 .as("a manager that was let go asks for the epoch too, which is no secret")
-                .containsExactlyInAnyOrder("muster.v1.Exec/Serve", "muster.v1.Membership/Epoch");
+                .containsExactlyInAnyOrder(
+                        "muster.v1.NodeChannel/Listen",
+                        "muster.v1.NodeChannel/Accept",
+                        "muster.v1.Exec/Serve",
+                        "muster.v1.Membership/Epoch");
     }
 }

@@ -22,7 +22,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.TaskSpec;
-import dev.muster.manager.control.container.ExecSource;
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.control.service.ImageResolver.Resolution;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -55,7 +55,7 @@ public final class ControlFixture {
     public final Map<String, Resolution> registry = new HashMap<>();
     public final List<String> asked = new ArrayList<>();
     /** Where commands go that are run in containers. */
-    public final AtomicReference<ExecSource> node = new AtomicReference<>(_ -> {
+    public final AtomicReference<NodeChannel> node = new AtomicReference<>(_ -> {
         throw new IllegalStateException("nothing is to run");
     });
 

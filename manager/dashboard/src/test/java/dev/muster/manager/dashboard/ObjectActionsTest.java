@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import dev.muster.api.Cluster;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.RootCa;
 import dev.muster.api.SecretReference;
-import dev.muster.api.VolumeAnswer;
+import dev.muster.api.channel.CallFrames;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.container.ScriptedNode;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
@@ -31,18 +31,14 @@ import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageStore;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
-import dev.muster.rpc.Conversation;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,16 +49,13 @@ class ObjectActionsTest {
 
     private final ClusterStates states = new ClusterStates();
     private final LocalLog log = new LocalLog(states);
-    private final List<ExecInput> asked = new ArrayList<>();
+    private final ScriptedNode nodes = new ScriptedNode(CallFrames.message(Empty.getDefaultInstance()));
     private final Control control = Control.of(
             log,
             states,
             (_, _) -> new ImageResolver.Unresolved("there is no registry"),
             (_, _, _) -> {},
-            order -> {
-                asked.add(order);
-                return new Answered();
-            },
+            nodes,
             ExternalAuthority.NONE,
             () -> Simulation.START,
             new Random(1),
@@ -78,25 +71,6 @@ class ObjectActionsTest {
     private final PageCache cache = new PageCache(context);
     private final Router router = Actions.addTo(new Router(Gate.ofRoot()), () -> control, cache::forget)
             .add("GET", "/view/{page...}", Rule.view(ObjectType.OBJECT), new Pages(cache, context)::send);
-
-    /** A node that does whatever it is told. */
-    private static final class Answered implements Conversation<ExecInput, ExecOutput> {
-        @Override
-        public void send(ExecInput message) {}
-
-        @Override
-        public Optional<ExecOutput> next() {
-            return Optional.of(ExecOutput.newBuilder()
-                    .setVolumes(VolumeAnswer.getDefaultInstance())
-                    .build());
-        }
-
-        @Override
-        public void end() {}
-
-        @Override
-        public void close() {}
-    }
 
     @BeforeEach
     void cluster() {
@@ -202,9 +176,9 @@ class ObjectActionsTest {
         var place = Map.of("node", "node1", "host", "elm", "volume", "orders");
         assertThatThrownBy(() -> post("remove-volume", form(place, "name", "order")))
                 .hasMessageContaining("Nothing");
-        assertThat(asked).isEmpty();
+        assertThat(nodes.calls).isEmpty();
         assertThat(post("remove-volume", form(place, "name", "orders"))).contains("is removed from elm");
-        assertThat(asked.getFirst().getVolumes().getNodeId()).isEqualTo("node1");
+        assertThat(nodes.calls.getFirst().getNodeId()).isEqualTo("node1");
         assertThat(look("/audit")).contains("RemoveVolume", "volume orders");
     }
 

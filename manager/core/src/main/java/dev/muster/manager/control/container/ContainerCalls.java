@@ -3,30 +3,33 @@ package dev.muster.manager.control.container;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.ContainerRequest;
 import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.Task;
+import dev.muster.api.channel.ClosingConversation;
+import dev.muster.api.channel.NodeCall;
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
-import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Requests for containers on any node, except commands ({@link Execs}). Any thread. */
 public final class ContainerCalls {
     /** Each request holds a call to the leader, and a connection between managers allows 256 calls in total. */
     static final int MAX = 80;
 
+    /** {@link NodeCall#RELAY}, with the types in which Docker's routes hold it. The bytes are the same. */
+    private static final NodeCall<ContainerRequest, ExecInput, ExecOutput> RELAY =
+            new NodeCall<>(NodeCall.RELAY.name(), ContainerRequest.parser(), ExecInput.parser(), ExecOutput.parser());
+
     private final Transactions transactions;
-    private final ExecSource source;
+    private final NodeChannel nodes;
     private final Semaphore places = new Semaphore(MAX);
 
-    public ContainerCalls(Transactions transactions, ExecSource source) {
+    public ContainerCalls(Transactions transactions, NodeChannel nodes) {
         this.transactions = transactions;
-        this.source = source;
+        this.nodes = nodes;
     }
 
     /** The task of the container that a user names, on any node. */
@@ -35,8 +38,7 @@ public final class ContainerCalls {
     }
 
     /**
-     * Forwards a request to the node that has the task's container. The response comes as {@link ExecOutput}s: the
-     * first is a head and the last is an end.
+     * Forwards a request to the node that has the task's container.
      *
      * @throws dev.muster.rpc.RpcFailure if the node cannot be reached
      */
@@ -47,43 +49,10 @@ public final class ContainerCalls {
                     MAX + " requests for containers of other nodes are under way: end one, or ask another manager");
         }
         try {
-            var node = source.open(ExecInput.newBuilder()
-                    .setOrder(ExecOrder.newBuilder()
-                            .setTask(task.getId())
-                            .setNodeId(task.getNodeId())
-                            .setRequest(request))
-                    .build());
-            return new Placed(node, places, new AtomicBoolean());
+            return new ClosingConversation<>(nodes.open(task.getNodeId(), RELAY, request), places::release);
         } catch (RuntimeException e) {
             places.release();
             throw e;
-        }
-    }
-
-    /** A conversation that releases its permit when it is closed. */
-    private record Placed(Conversation<ExecInput, ExecOutput> node, Semaphore places, AtomicBoolean closed)
-            implements Conversation<ExecInput, ExecOutput> {
-        @Override
-        public void send(ExecInput message) throws IOException {
-            node.send(message);
-        }
-
-        @Override
-        public Optional<ExecOutput> next() throws IOException {
-            return node.next();
-        }
-
-        @Override
-        public void end() {
-            node.end();
-        }
-
-        @Override
-        public void close() {
-            node.close();
-            if (closed.compareAndSet(false, true)) {
-                places.release();
-            }
         }
     }
 

@@ -4,6 +4,9 @@ import dev.muster.api.AuditText;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.channel.ClosingConversation;
+import dev.muster.api.channel.NodeCall;
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.rpc.Conversation;
@@ -19,12 +22,12 @@ public final class Execs {
     static final int MAX = 40;
 
     private final Transactions transactions;
-    private final ExecSource source;
+    private final NodeChannel nodes;
     private final Semaphore places = new Semaphore(MAX);
 
-    public Execs(Transactions transactions, ExecSource source) {
+    public Execs(Transactions transactions, NodeChannel nodes) {
         this.transactions = transactions;
-        this.source = source;
+        this.nodes = nodes;
     }
 
     /**
@@ -49,8 +52,8 @@ public final class Execs {
         }
         try {
             var record = RecordedExec.begin(transactions, state, task, resolved);
-            return record.follow(
-                    () -> source.open(ExecInput.newBuilder().setOrder(resolved).build()), places::release);
+            var command = record.follow(() -> nodes.open(task.getNodeId(), NodeCall.EXEC, resolved));
+            return new ClosingConversation<>(command, places::release);
         } catch (RuntimeException e) {
             places.release();
             throw e;

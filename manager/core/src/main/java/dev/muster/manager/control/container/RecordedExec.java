@@ -9,6 +9,7 @@ import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
+import dev.muster.api.channel.CallFailure;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.state.ClusterState;
@@ -100,9 +101,8 @@ final class RecordedExec {
         }
     }
 
-    /** @param release runs once, when the conversation is closed */
-    Conversation<ExecInput, ExecOutput> follow(
-            Supplier<Conversation<ExecInput, ExecOutput>> opening, Runnable release) {
+    /** Opens the command, and records how it ends. */
+    Conversation<ExecInput, ExecOutput> follow(Supplier<Conversation<ExecInput, ExecOutput>> opening) {
         Conversation<ExecInput, ExecOutput> node;
         try {
             node = opening.get();
@@ -110,8 +110,9 @@ final class RecordedExec {
             ended("not run", ": " + e.getMessage());
             throw e;
         }
-        var closed = new AtomicBoolean();
         return new Conversation<>() {
+            private boolean failed;
+
             @Override
             public void send(ExecInput message) throws IOException {
                 node.send(message);
@@ -119,9 +120,20 @@ final class RecordedExec {
 
             @Override
             public Optional<ExecOutput> next() throws IOException {
-                var output = node.next();
+                var output = failed ? Optional.<ExecOutput>empty() : receive();
                 output.filter(ExecOutput::hasEnd).map(ExecOutput::getEnd).ifPresent(end -> ended(code(end), why(end)));
                 return output;
+            }
+
+            // Clients learn of a failed call as of a command that could not be started.
+            private Optional<ExecOutput> receive() throws IOException {
+                try {
+                    return node.next();
+                } catch (CallFailure e) {
+                    failed = true;
+                    var end = ExecEnd.newBuilder().setExitCode(1).setError(e.text());
+                    return Optional.of(ExecOutput.newBuilder().setEnd(end).build());
+                }
             }
 
             @Override
@@ -133,9 +145,6 @@ final class RecordedExec {
             public void close() {
                 node.close();
                 ended("broken off", "");
-                if (closed.compareAndSet(false, true)) {
-                    release.run();
-                }
             }
         };
     }

@@ -1,23 +1,24 @@
 package dev.muster.manager.control.container;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.MessageLite;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.Kind;
 import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.ListVolumesResponse;
 import dev.muster.api.Node;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.api.RemoveVolumeResponse;
-import dev.muster.api.VolumeAnswer;
-import dev.muster.api.VolumeOrder;
-import dev.muster.api.VolumeRefusal;
+import dev.muster.api.channel.CallFailure;
+import dev.muster.api.channel.NodeCall;
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
+import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,10 +37,10 @@ public final class Volumes {
     private static final int MAX = 20;
 
     private final Transactions transactions;
-    private final ExecSource nodes;
+    private final NodeChannel nodes;
     private final Semaphore places = new Semaphore(MAX);
 
-    public Volumes(Transactions transactions, ExecSource nodes) {
+    public Volumes(Transactions transactions, NodeChannel nodes) {
         this.transactions = transactions;
         this.nodes = nodes;
     }
@@ -47,27 +48,24 @@ public final class Volumes {
     /**
      * Asks a node for its volumes.
      *
-     * @throws dev.muster.rpc.RpcFailure if it does not answer
+     * @throws ControlFailure if it does not answer
      */
     public ListVolumesResponse list(ListVolumesRequest request) {
         var node = Lookup.node(transactions.read(), request.getNode());
-        var answer = ask(node, VolumeOrder.newBuilder().setList(request));
-        return ListVolumesResponse.newBuilder()
-                .addAllVolumes(answer.getVolumesList())
-                .build();
+        return ask(node, NodeCall.LIST_VOLUMES, request);
     }
 
     /**
      * Removes a volume with all that is in it from one node.
      *
-     * @throws dev.muster.rpc.RpcFailure if a task there uses it, or the node does not answer
+     * @throws ControlFailure if a task there uses it, or the node does not answer
      */
     public RemoveVolumeResponse remove(RemoveVolumeRequest request) {
         var node = Lookup.exactNode(transactions.read(), request.getNode());
         // Recorded first: data must not be deleted without a record of who did it.
         note(request.getName(), "asked of " + name(node));
         try {
-            ask(node, VolumeOrder.newBuilder().setRemove(request));
+            ask(node, NodeCall.REMOVE_VOLUME, request);
         } catch (ControlFailure e) {
             note(request.getName(), "not done on " + name(node) + ": " + e.text());
             throw e;
@@ -90,37 +88,25 @@ public final class Volumes {
         return node.getDescription().getHostname();
     }
 
-    private VolumeAnswer ask(Node node, VolumeOrder.Builder order) {
+    private <Q extends MessageLite, R extends MessageLite> R ask(Node node, NodeCall<Q, Empty, R> call, Q request) {
         if (!places.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED, "this manager asks for " + MAX + " volumes already: try again");
         }
-        var first = ExecInput.newBuilder().setVolumes(order.setNodeId(node.getId()));
-        try (var conversation = nodes.open(first.build())) {
-            return answer(name(node), conversation);
+        try (var conversation = nodes.open(node.getId(), call, request)) {
+            return await(name(node), conversation)
+                    .orElseThrow(() -> ControlFailure.unimplemented(
+                            "node " + name(node) + " runs an earlier version, which cannot be asked for its volumes"));
+        } catch (RpcFailure e) {
+            throw new ControlFailure(e.code(), e.text());
         } finally {
             places.release();
         }
     }
 
-    private static VolumeAnswer answer(String node, Conversation<ExecInput, ExecOutput> conversation) {
-        var output = await(node, conversation)
-                .orElseThrow(() -> ControlFailure.unimplemented(
-                        "node " + node + " runs an earlier version, which cannot be asked for its volumes"));
-        if (output.hasEnd()) {
-            throw ControlFailure.unavailable(output.getEnd().getError());
-        }
-        var answer = output.getVolumes();
-        if (answer.hasRefusal()) {
-            throw new ControlFailure(
-                    code(answer.getRefusal()), answer.getRefusal().getText());
-        }
-        return answer;
-    }
-
-    /** Empty if the node ends the conversation without a response. */
-    private static Optional<ExecOutput> await(String node, Conversation<ExecInput, ExecOutput> conversation) {
-        var heard = new CompletableFuture<Optional<ExecOutput>>();
+    /** Empty if the node ends the call without a response. */
+    private static <R> Optional<R> await(String node, Conversation<Empty, R> conversation) {
+        var heard = new CompletableFuture<Optional<R>>();
         // The thread ends with the conversation.
         Thread.ofVirtual().name("volumes").start(() -> {
             try {
@@ -132,6 +118,9 @@ public final class Volumes {
         try {
             return heard.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof CallFailure failure) {
+                throw new ControlFailure(failure.code(), failure.text());
+            }
             throw ControlFailure.unavailable("node " + node + " broke off: "
                     + Optional.ofNullable(e.getCause())
                             .map(Throwable::getMessage)
@@ -144,14 +133,5 @@ public final class Volumes {
             Thread.currentThread().interrupt();
             throw ControlFailure.unavailable("node " + node + " was not waited for");
         }
-    }
-
-    private static RpcCode code(VolumeRefusal refusal) {
-        return switch (refusal.getKind()) {
-            case NOT_FOUND -> RpcCode.NOT_FOUND;
-            case IN_USE -> RpcCode.FAILED_PRECONDITION;
-            case UNKNOWN_ORDER -> RpcCode.UNIMPLEMENTED;
-            case FAILED, UNRECOGNIZED -> RpcCode.UNKNOWN;
-        };
     }
 }

@@ -13,14 +13,13 @@ import dev.muster.api.ListAuditRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.Conversation;
-import dev.muster.rpc.LocalConversation;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Service web has a running replica in slot 1, after one that has ended, and one in slot 2 that has no container yet. */
 class ContainerCallsTest {
     private final ControlFixture cluster = new ControlFixture();
-    private final List<ExecOrder> ordered = new ArrayList<>();
+    private final ScriptedNode node = new ScriptedNode();
 
     @BeforeEach
     void runTasks() {
@@ -37,10 +36,7 @@ class ContainerCallsTest {
         cluster.change(changes -> changes.create(task("new1", web, 1, "ab12", TaskState.TASK_RUNNING))
                 .create(task("old1", web, 1, "ab34", TaskState.TASK_FAILED))
                 .create(task("new2", web, 2, "", TaskState.TASK_PREPARING)));
-        cluster.node.set(order -> {
-            ordered.add(order.getOrder());
-            return LocalConversation.<ExecInput, ExecOutput>open().asking();
-        });
+        cluster.node.set(node);
     }
 
     private static Task task(String id, String service, int slot, String container, TaskState state) {
@@ -86,12 +82,8 @@ class ContainerCallsTest {
         for (int i = 0; i < ContainerCalls.MAX; i++) {
             open.add(cluster.control.containers().ask(task, request));
         }
-        assertThat(ordered.getFirst())
-                .isEqualTo(ExecOrder.newBuilder()
-                        .setTask("new1")
-                        .setNodeId(ControlFixture.WORKER)
-                        .setRequest(request)
-                        .build());
+        assertThat(node.calls.getFirst().getNodeId()).isEqualTo(ControlFixture.WORKER);
+        assertThat(node.requests(NodeCall.RELAY)).first().isEqualTo(request);
         assertThatThrownBy(() -> cluster.control.containers().ask(task, request))
                 .hasMessageContaining("are under way");
         open.getFirst().close();
@@ -110,7 +102,7 @@ class ContainerCallsTest {
                 .setRequest(ContainerRequest.newBuilder().setRole("admin"))
                 .build();
         cluster.control.execs().open(order).close();
-        assertThat(ordered).singleElement().matches(sent -> !sent.hasRequest());
+        assertThat(node.requests(NodeCall.EXEC)).singleElement().matches(sent -> !sent.hasRequest());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
+import dev.muster.api.CallStart;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
@@ -13,6 +14,8 @@ import dev.muster.api.ListAuditRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.channel.CallFrames;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.Conversation;
@@ -21,7 +24,6 @@ import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -38,7 +40,8 @@ class ExecsTest {
             Actor.newBuilder().setName("ann").setAddress("192.0.2.1").build();
 
     private final ControlFixture cluster = new ControlFixture();
-    private final List<ExecOrder> ordered = new ArrayList<>();
+    private final ScriptedNode nodes = new ScriptedNode(CallFrames.message(
+            ExecOutput.newBuilder().setEnd(ExecEnd.newBuilder().setExitCode(3)).build()));
     private final List<String> recorded = new ArrayList<>();
     private final Logger log = Logger.getLogger(Execs.class.getName());
     private final Handler recorder = new Handler() {
@@ -54,25 +57,6 @@ class ExecsTest {
         public void close() {}
     };
 
-    /** Says at once that the command has ended. */
-    private static final class Ended implements Conversation<ExecInput, ExecOutput> {
-        @Override
-        public void send(ExecInput message) {}
-
-        @Override
-        public Optional<ExecOutput> next() {
-            return Optional.of(ExecOutput.newBuilder()
-                    .setEnd(ExecEnd.newBuilder().setExitCode(3))
-                    .build());
-        }
-
-        @Override
-        public void end() {}
-
-        @Override
-        public void close() {}
-    }
-
     @BeforeEach
     void runTasks() {
         log.addHandler(recorder);
@@ -83,10 +67,7 @@ class ExecsTest {
                 .create(task("web2", web, 2, ControlFixture.MANAGER, TaskState.TASK_STARTING))
                 .create(task("agentm", agent, 0, ControlFixture.MANAGER, TaskState.TASK_RUNNING))
                 .create(task("agentw", agent, 0, ControlFixture.WORKER, TaskState.TASK_RUNNING)));
-        cluster.node.set(order -> {
-            ordered.add(order.getOrder());
-            return new Ended();
-        });
+        cluster.node.set(nodes);
     }
 
     @AfterEach
@@ -126,7 +107,8 @@ class ExecsTest {
     })
     void findsTheTaskThatIsMeant(String reference, String task, String node) {
         open(reference).close();
-        assertThat(ordered)
+        assertThat(nodes.calls).extracting(CallStart::getNodeId).containsExactly(node);
+        assertThat(nodes.requests(NodeCall.EXEC))
                 .singleElement()
                 .satisfies(order ->
                         assertThat(List.of(order.getTask(), order.getNodeId())).containsExactly(task, node));
@@ -145,7 +127,20 @@ class ExecsTest {
                 .isInstanceOfSatisfying(
                         RpcFailure.class, failure -> assertThat(failure.code()).isEqualTo(code))
                 .hasMessage(message);
-        assertThat(ordered).isEmpty();
+        assertThat(nodes.calls).isEmpty();
+    }
+
+    @Test
+    void aCommandEndsWithCodeOneIfTheLeaderCannotReachItsNode() throws IOException {
+        cluster.node.set(new ScriptedNode(CallFrames.failure(RpcCode.UNAVAILABLE, "node w1 is not available")));
+        try (var command = open("web")) {
+            assertThat(command.next().map(ExecOutput::getEnd))
+                    .contains(ExecEnd.newBuilder()
+                            .setExitCode(1)
+                            .setError("node w1 is not available")
+                            .build());
+            assertThat(command.next()).isEmpty();
+        }
     }
 
     @Test
@@ -187,7 +182,7 @@ class ExecsTest {
         var order = ExecOrder.newBuilder().setTask("web").addCommand("ls").setPrivileged(true);
         assertThatThrownBy(() -> cluster.control.execs().open(order.build()))
                 .hasMessageContaining("no more privileges than its container");
-        assertThat(ordered).isEmpty();
+        assertThat(nodes.calls).isEmpty();
     }
 
     @Test

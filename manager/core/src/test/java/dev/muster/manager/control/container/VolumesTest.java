@@ -3,50 +3,30 @@ package dev.muster.manager.control.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.muster.api.ExecEnd;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
+import dev.muster.api.CallFrame;
+import dev.muster.api.CallStart;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.ListVolumesRequest;
+import dev.muster.api.ListVolumesResponse;
 import dev.muster.api.NodeVolume;
 import dev.muster.api.RemoveVolumeRequest;
-import dev.muster.api.VolumeAnswer;
-import dev.muster.api.VolumeOrder;
-import dev.muster.api.VolumeRefusal;
+import dev.muster.api.RemoveVolumeResponse;
+import dev.muster.api.channel.CallFrames;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.manager.control.ControlFixture;
-import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Node w1 is asked, and the test answers for it. */
 class VolumesTest {
     private final ControlFixture cluster = new ControlFixture();
-    private final List<VolumeOrder> ordered = new ArrayList<>();
 
-    private record Said(Optional<ExecOutput> next) implements Conversation<ExecInput, ExecOutput> {
-        @Override
-        public void send(ExecInput message) {}
-
-        @Override
-        public void end() {}
-
-        @Override
-        public void close() {}
-    }
-
-    private void answer(Optional<ExecOutput> output) {
-        cluster.node.set(order -> {
-            ordered.add(order.getVolumes());
-            return new Said(output);
-        });
-    }
-
-    private void answer(VolumeAnswer.Builder answer) {
-        answer(Optional.of(ExecOutput.newBuilder().setVolumes(answer).build()));
+    private ScriptedNode answer(CallFrame... frames) {
+        var node = new ScriptedNode(frames);
+        cluster.node.set(node);
+        return node;
     }
 
     private void remove(String name) {
@@ -71,43 +51,36 @@ class VolumesTest {
     @Test
     void aNodeTellsWhatItHas() {
         var volume = NodeVolume.newBuilder().setName("data").setBytes(7).build();
-        answer(VolumeAnswer.newBuilder().addVolumes(volume));
+        var node = answer(CallFrames.message(
+                ListVolumesResponse.newBuilder().addVolumes(volume).build()));
         var request = ListVolumesRequest.newBuilder().setNode("w1").setSizes(true);
 
         assertThat(cluster.control.volumes().list(request.build()).getVolumesList())
                 .containsExactly(volume);
-        assertThat(ordered)
-                .containsExactly(VolumeOrder.newBuilder()
-                        .setNodeId(ControlFixture.WORKER)
-                        .setList(request)
-                        .build());
+        assertThat(node.calls).extracting(CallStart::getNodeId).containsExactly(ControlFixture.WORKER);
+        assertThat(node.requests(NodeCall.LIST_VOLUMES)).containsExactly(request.build());
     }
 
     @Test
     void removingAVolumeIsAudited() {
-        answer(VolumeAnswer.newBuilder());
+        var node = answer(CallFrames.message(RemoveVolumeResponse.getDefaultInstance()));
         remove("data");
-        assertThat(ordered.getFirst().getRemove().getName()).isEqualTo("data");
+        assertThat(node.requests(NodeCall.REMOVE_VOLUME).getFirst().getName()).isEqualTo("data");
         assertThat(audit()).containsExactly("data asked of w1");
     }
 
     @Test
     void passesOnTheNodesRefusal() {
-        answer(VolumeAnswer.newBuilder()
-                .setRefusal(VolumeRefusal.newBuilder()
-                        .setKind(VolumeRefusal.Kind.IN_USE)
-                        .setText("volume is in use")));
+        answer(CallFrames.failure(RpcCode.FAILED_PRECONDITION, "volume is in use"));
         isRefused(RpcCode.FAILED_PRECONDITION, "volume is in use");
         assertThat(audit()).containsExactly("data not done on w1: volume is in use", "data asked of w1");
     }
 
     @Test
     void aNodeThatCannotBeAskedIsNamed() {
-        answer(Optional.empty());
+        answer(CallFrames.SUCCESS);
         isRefused(RpcCode.UNIMPLEMENTED, "node w1 runs an earlier version, which cannot be asked for its volumes");
-        answer(Optional.of(ExecOutput.newBuilder()
-                .setEnd(ExecEnd.newBuilder().setExitCode(1).setError("node w1 is not available"))
-                .build()));
+        answer(CallFrames.failure(RpcCode.UNAVAILABLE, "node w1 is not available"));
         isRefused(RpcCode.UNAVAILABLE, "node w1 is not available");
     }
 }

@@ -1,5 +1,5 @@
 /** Tests of exec in containers, over real gRPC. */
 @NullMarked
-package dev.muster.manager.exec;
+package dev.muster.manager.channel;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package dev.muster.api.channel;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import dev.muster.api.ContainerRequest;
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOrder;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.ListVolumesRequest;
+import dev.muster.api.ListVolumesResponse;
+import dev.muster.api.RelayInput;
+import dev.muster.api.RelayOutput;
+import dev.muster.api.RemoveVolumeRequest;
+import dev.muster.api.RemoveVolumeResponse;
+
+/**
+ * The declaration of a call that a manager makes to a node. It begins with a request. Then the caller may send inputs,
+ * and the node sends outputs until the call succeeds or fails.
+ *
+ * @param name identifies the call between nodes, so it never changes
+ */
+public record NodeCall<Q extends MessageLite, I extends MessageLite, O extends MessageLite>(
+        String name, Parser<Q> requests, Parser<I> inputs, Parser<O> outputs) {
+    /** Runs a command in a container. The call succeeds whatever the command's exit code is. */
+    public static final NodeCall<ExecOrder, ExecInput, ExecOutput> EXEC =
+            new NodeCall<>("Exec", ExecOrder.parser(), ExecInput.parser(), ExecOutput.parser());
+
+    /** Answers an HTTP request for a container. The call succeeds if the response is complete, whatever its status. */
+    public static final NodeCall<ContainerRequest, RelayInput, RelayOutput> RELAY =
+            new NodeCall<>("Relay", ContainerRequest.parser(), RelayInput.parser(), RelayOutput.parser());
+
+    public static final NodeCall<ListVolumesRequest, Empty, ListVolumesResponse> LIST_VOLUMES =
+            new NodeCall<>("ListVolumes", ListVolumesRequest.parser(), Empty.parser(), ListVolumesResponse.parser());
+
+    public static final NodeCall<RemoveVolumeRequest, Empty, RemoveVolumeResponse> REMOVE_VOLUME =
+            new NodeCall<>("RemoveVolume", RemoveVolumeRequest.parser(), Empty.parser(), RemoveVolumeResponse.parser());
+}
