@@ -2,8 +2,8 @@ package dev.muster.docker.container;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ContainerRequest;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
+import dev.muster.api.RelayInput;
+import dev.muster.api.RelayOutput;
 import dev.muster.api.Filter;
 import dev.muster.api.ResponseHead;
 import dev.muster.api.channel.CallFailure;
@@ -27,11 +27,11 @@ public final class ContainerRelay {
     private static final int PIECE_BYTES = 32 * 1024;
 
     private final Exchange exchange;
-    private final Conversation<ExecInput, ExecOutput> node;
+    private final Conversation<RelayInput, RelayOutput> node;
     private @Nullable OutputStream out;
     private Optional<Duplex> connection = Optional.empty();
 
-    private ContainerRelay(Exchange exchange, Conversation<ExecInput, ExecOutput> node) {
+    private ContainerRelay(Exchange exchange, Conversation<RelayInput, RelayOutput> node) {
         this.exchange = exchange;
         this.node = node;
     }
@@ -58,7 +58,7 @@ public final class ContainerRelay {
     }
 
     /** Returns when the response has been sent. */
-    public static void run(Exchange exchange, Conversation<ExecInput, ExecOutput> node) throws IOException {
+    public static void run(Exchange exchange, Conversation<RelayInput, RelayOutput> node) throws IOException {
         exchange.onClientGone(node::close);
         var relay = new ContainerRelay(exchange, node);
         try (node) {
@@ -76,11 +76,11 @@ public final class ContainerRelay {
             var piece = new byte[PIECE_BYTES];
             try {
                 for (int n = said.read(piece); n >= 0; n = said.read(piece)) {
-                    node.send(ExecInput.newBuilder()
+                    node.send(RelayInput.newBuilder()
                             .setData(ByteString.copyFrom(piece, 0, n))
                             .build());
                 }
-                node.send(ExecInput.newBuilder().setEndOfData(true).build());
+                node.send(RelayInput.newBuilder().setEndOfData(true).build());
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "input to a container has stopped: {0}", e.getMessage());
             }
@@ -93,8 +93,8 @@ public final class ContainerRelay {
                 var said = next.get();
                 if (said.hasHead()) {
                     begin(said.getHead());
-                } else if (said.hasStdout() && out != null) {
-                    said.getStdout().writeTo(out);
+                } else if (said.hasData() && out != null) {
+                    said.getData().writeTo(out);
                 }
             }
         } catch (CallFailure e) {

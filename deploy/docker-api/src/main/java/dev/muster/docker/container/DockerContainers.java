@@ -1,5 +1,7 @@
 package dev.muster.docker.container;
 
+import dev.muster.api.RelayOutput;
+import dev.muster.api.RelayInput;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
@@ -120,7 +122,7 @@ public final class DockerContainers {
             api.handle(exchange.at(path));
             return;
         }
-        Conversation<ExecInput, ExecOutput> node;
+        Conversation<RelayInput, RelayOutput> node;
         try {
             var remote = place.elsewhere().get().containers();
             action.ifPresent(done -> remote.record(place.task(), done, ""));

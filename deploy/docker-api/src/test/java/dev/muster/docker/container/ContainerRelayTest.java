@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.muster.api.CallFrame;
 import dev.muster.api.ContainerRequest;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
 import dev.muster.api.Filter;
 import dev.muster.api.RelayInput;
 import dev.muster.api.RelayOutput;
@@ -30,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(20)
 class ContainerRelayTest {
     private final LocalConversation.Pair<CallFrame, CallFrame> both = LocalConversation.open();
-    private final Conversation<ExecInput, ExecOutput> call = CallFrames.typed(both.asking(), ExecOutput.parser());
+    private final Conversation<RelayInput, RelayOutput> call = CallFrames.typed(both.asking(), RelayOutput.parser());
     private final Conversation<RelayOutput, RelayInput> node = CallFrames.typed(both.answering(), RelayInput.parser());
 
     @Test

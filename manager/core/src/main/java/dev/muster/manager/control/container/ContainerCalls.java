@@ -2,8 +2,8 @@ package dev.muster.manager.control.container;
 
 import dev.muster.api.AuditEntry;
 import dev.muster.api.ContainerRequest;
-import dev.muster.api.ExecInput;
-import dev.muster.api.ExecOutput;
+import dev.muster.api.RelayInput;
+import dev.muster.api.RelayOutput;
 import dev.muster.api.Task;
 import dev.muster.api.channel.ClosingConversation;
 import dev.muster.api.channel.NodeCall;
@@ -18,10 +18,6 @@ import java.util.concurrent.Semaphore;
 public final class ContainerCalls {
     /** Each request holds a call to the leader, and a connection between managers allows 256 calls in total. */
     static final int MAX = 80;
-
-    /** {@link NodeCall#RELAY}, with the types in which Docker's routes hold it. The bytes are the same. */
-    private static final NodeCall<ContainerRequest, ExecInput, ExecOutput> RELAY =
-            new NodeCall<>(NodeCall.RELAY.name(), ContainerRequest.parser(), ExecInput.parser(), ExecOutput.parser());
 
     private final Transactions transactions;
     private final NodeChannel nodes;
@@ -42,14 +38,14 @@ public final class ContainerCalls {
      *
      * @throws dev.muster.rpc.RpcFailure if the node cannot be reached
      */
-    public Conversation<ExecInput, ExecOutput> ask(Task task, ContainerRequest request) {
+    public Conversation<RelayInput, RelayOutput> ask(Task task, ContainerRequest request) {
         if (!places.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED,
                     MAX + " requests for containers of other nodes are under way: end one, or ask another manager");
         }
         try {
-            return new ClosingConversation<>(nodes.open(task.getNodeId(), RELAY, request), places::release);
+            return new ClosingConversation<>(nodes.open(task.getNodeId(), NodeCall.RELAY, request), places::release);
         } catch (RuntimeException e) {
             places.release();
             throw e;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.Actor;
 import dev.muster.api.ContainerRequest;
 import dev.muster.api.ContainerStatus;
-import dev.muster.api.ExecInput;
+import dev.muster.api.RelayInput;
 import dev.muster.api.ExecOrder;
-import dev.muster.api.ExecOutput;
+import dev.muster.api.RelayOutput;
 import dev.muster.api.ListAuditRequest;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -78,7 +78,7 @@ class ContainerCallsTest {
         var request =
                 ContainerRequest.newBuilder().setPath("/containers/ab12/json").build();
         var task = cluster.control.containers().find("web");
-        var open = new ArrayList<Conversation<ExecInput, ExecOutput>>();
+        var open = new ArrayList<Conversation<RelayInput, RelayOutput>>();
         for (int i = 0; i < ContainerCalls.MAX; i++) {
             open.add(cluster.control.containers().ask(task, request));
         }
