@@ -91,8 +91,6 @@ public final class AccessInterceptor implements ServerInterceptor {
         return switch (rule.get()) {
             case ANYONE -> Optional.empty();
             case ANY_NODE, MANAGERS, MANAGERS_EARLY -> refusal(rule.get(), fullMethodName, identity);
-            case VIEWERS, RESPONDERS, OPERATORS, ADMINS ->
-                Optional.of(Status.PERMISSION_DENIED.withDescription(fullMethodName + " is for users, over HTTP"));
         };
     }
 

@@ -27,7 +27,7 @@ class AccessRulesTest {
     private final AccessInterceptor interceptor = SmallCluster.interceptor();
 
     @Test
-    void everyCallOfEveryServiceHasARule() throws IOException, ReflectiveOperationException {
+    void everyCallOfEveryServiceHasARule() throws IOException {
         var calls = new TreeSet<String>();
         try (var files = Files.list(PROTOS)) {
             for (var file : files.sorted().toList()) {
@@ -44,16 +44,7 @@ class AccessRulesTest {
         }
 
         assertThat(calls).hasSizeGreaterThan(15);
-        for (var declarations : List.of(ControlCalls.class, NodeCalls.class)) {
-            for (var method : declarations.getMethods()) {
-                if (method.getReturnType() == Call.class) {
-                    calls.add("POST " + ((Call<?, ?>) method.invoke(null)).path());
-                }
-            }
-        }
-
-        assertThat(calls).hasSizeGreaterThan(50);
-        assertThat(AccessRules.all().keySet().stream().filter(name -> name.contains("muster.v1")))
+        assertThat(AccessRules.all().keySet())
                 .containsExactlyInAnyOrderElementsOf(calls);
     }
 

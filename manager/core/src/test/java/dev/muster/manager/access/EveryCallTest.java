@@ -14,10 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tries every call and every route that has a rule, with every kind of caller. A router accepts no route without a
- * rule.
- */
+/** Tries every call that has a rule, with every kind of caller. */
 class EveryCallTest {
     /** Who calls, and with which role in which cluster's certificate. */
     enum Who {
@@ -78,7 +75,6 @@ class EveryCallTest {
                     case WORKER, DEMOTED, REMOVED_WORKER -> Code.PERMISSION_DENIED;
                     case REMOVED_MANAGER -> Code.NOT_FOUND;
                 };
-            case VIEWERS, RESPONDERS, OPERATORS, ADMINS -> Code.PERMISSION_DENIED;
         };
     }
 
