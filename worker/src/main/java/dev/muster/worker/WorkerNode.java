@@ -202,7 +202,7 @@ public final class WorkerNode implements AutoCloseable {
         boolean needsNetwork = standalones.leaveCluster();
         agent.disconnect();
         try {
-            if (!agent.roster().eraseAll(LEAVING_TIMEOUT)) {
+            if (!agent.controllers().eraseAll(LEAVING_TIMEOUT)) {
                 LOG.log(Level.WARNING, "not all tasks stopped in time: removing them by force");
             }
             agent.close();
@@ -243,7 +243,7 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     public synchronized TaskControllers controllers() {
-        return agent.roster();
+        return agent.controllers();
     }
 
     /** The description sent to managers. Includes the certificate's issuer once the node belongs to a cluster. */
@@ -358,7 +358,7 @@ public final class WorkerNode implements AutoCloseable {
         agent.close();
         try (var beside = Executors.newVirtualThreadPerTaskExecutor()) {
             beside.execute(standalones::stopWithHost);
-            agent.roster().stopContainers();
+            agent.controllers().stopContainers();
         }
     }
 

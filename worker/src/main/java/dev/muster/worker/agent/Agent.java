@@ -47,7 +47,7 @@ public final class Agent implements AutoCloseable {
     private final RandomGenerator random;
     private final LastClusterState memory = new LastClusterState();
     private final StatusOutbox outbox;
-    private final TaskControllers roster;
+    private final TaskControllers controllers;
     private final LogShipper logs;
     private final CallServer calls = new CallServer();
     private final AssignmentApplier applier;
@@ -79,10 +79,11 @@ public final class Agent implements AutoCloseable {
         this.description = description;
         this.random = random;
         this.outbox = new StatusOutbox(node.nanoClock());
-        this.roster = new TaskControllers(node, listener);
-        this.usage = new UsageMeter(host, node.runtime(), roster::running, node.nanoClock());
-        this.logs = new LogShipper(roster, node.logs(), node.nanoClock());
-        this.applier = new AssignmentApplier(node.journal(), roster, node.networks(), networks, logs::tasksChanged);
+        this.controllers = new TaskControllers(node, listener);
+        this.usage = new UsageMeter(host, node.runtime(), controllers::running, node.nanoClock());
+        this.logs = new LogShipper(controllers, node.logs(), node.nanoClock());
+        this.applier =
+                new AssignmentApplier(node.journal(), controllers, node.networks(), networks, logs::tasksChanged);
         var volumeAnswers = new VolumeAnswers(volumes);
         calls.add(NodeCall.EXEC, new ExecServer(node.runtime(), node.events(), tasks, node.nanoClock())::handle);
         calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
@@ -192,7 +193,7 @@ public final class Agent implements AutoCloseable {
 
     /** Sends the task statuses again, because those that managers have may be out of date. */
     private void resend(AssignmentSet set) {
-        roster.statuses().forEach((id, status) -> {
+        controllers.statuses().forEach((id, status) -> {
             var task = set.tasks().get(id);
             if (task != null && isOutdated(task.getStatus(), status)) {
                 outbox.offer(id, status);
@@ -238,8 +239,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /** The tasks of this node. */
-    public TaskControllers roster() {
-        return roster;
+    public TaskControllers controllers() {
+        return controllers;
     }
 
     /** Ends everything but the containers and their networks. */
@@ -247,6 +248,6 @@ public final class Agent implements AutoCloseable {
     public void close() {
         disconnect();
         applier.close();
-        roster.close();
+        controllers.close();
     }
 }

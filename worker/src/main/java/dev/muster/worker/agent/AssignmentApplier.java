@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the newest set of assignments, on one thread: journals it, hands tasks to the roster, programs the networks,
+ * Applies the newest set of assignments, on one thread: journals it, hands tasks to the controllers, programs the networks,
  * then acknowledges. Of the sets that arrive meanwhile, only the last one is applied. A set that fails is retried, and
  * is not acknowledged until it is in force.
  */
@@ -52,7 +52,7 @@ final class AssignmentApplier implements AutoCloseable {
     record Target(AssignmentSet set, Generation generation, Acknowledgement acknowledgement, boolean whole) {}
 
     private final Journal journal;
-    private final TaskControllers roster;
+    private final TaskControllers controllers;
     private final TaskNetworks networks;
     private final NetworkFactory factory;
     private final Runnable tasksChanged;
@@ -75,7 +75,7 @@ final class AssignmentApplier implements AutoCloseable {
     private boolean closed;
 
     // Used only by the applier's thread.
-    /** The set that was journaled and handed to the roster; the networks may lag behind it. */
+    /** The set that was journaled and handed to the controllers; the networks may lag behind it. */
     private AssignmentSet current = AssignmentSet.EMPTY;
 
     private AssignmentSet programmed = AssignmentSet.EMPTY;
@@ -86,12 +86,12 @@ final class AssignmentApplier implements AutoCloseable {
 
     AssignmentApplier(
             Journal journal,
-            TaskControllers roster,
+            TaskControllers controllers,
             TaskNetworks networks,
             NetworkFactory factory,
             Runnable tasksChanged) {
         this.journal = journal;
-        this.roster = roster;
+        this.controllers = controllers;
         this.networks = networks;
         this.factory = factory;
         this.tasksChanged = tasksChanged;
@@ -237,7 +237,7 @@ final class AssignmentApplier implements AutoCloseable {
             program(now.set());
             now.acknowledgement().applied(now.generation());
             if (cleanUpDue) {
-                cleanUpDue = !roster.removeStrangers().isEmpty();
+                cleanUpDue = !controllers.removeStrangers().isEmpty();
             }
             setback.clear();
             return !cleanUpDue;
@@ -282,18 +282,18 @@ final class AssignmentApplier implements AutoCloseable {
             var task = set.assigned(id, logDriver).orElseThrow();
             next.put(id, task);
             if (!task.equals(handedOver.get(id))) {
-                roster.assign(task);
+                controllers.assign(task);
                 any = true;
             }
         }
         for (var id : handedOver.keySet()) {
             if (!next.containsKey(id)) {
-                roster.withdraw(id);
+                controllers.withdraw(id);
                 any = true;
             }
         }
         handedOver = next;
-        roster.pullAhead(set.nextContainers());
+        controllers.pullAhead(set.nextContainers());
         if (any) {
             tasksChanged.run();
         }
@@ -337,7 +337,7 @@ final class AssignmentApplier implements AutoCloseable {
 
     /** What this node cannot apply at the moment, within the size that managers keep. Any thread. */
     List<NodeProblem> problems() {
-        return Stream.of(setback.problem().stream().toList(), networks.problems(), roster.problems())
+        return Stream.of(setback.problem().stream().toList(), networks.problems(), controllers.problems())
                 .flatMap(List::stream)
                 .limit(MAX_PROBLEMS)
                 .map(problem -> problem.toBuilder()

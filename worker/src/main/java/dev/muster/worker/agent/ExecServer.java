@@ -37,7 +37,7 @@ final class ExecServer {
     private final HostEvents events;
     private final Function<String, Optional<AssignedTask>> tasks;
     private final LongSupplier nanoClock;
-    private final Semaphore places = new Semaphore(MAX);
+    private final Semaphore permits = new Semaphore(MAX);
 
     /**
      * @param tasks finds a task, or a stand-alone container in that form, by its container's id
@@ -60,7 +60,7 @@ final class ExecServer {
 
     private ExecEnd run(ExecOrder order, Conversation<ExecOutput, ExecInput> manager)
             throws IOException, InterruptedException {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             return failure(1, "this node runs " + MAX + " commands in containers already: end one of them");
         }
         try {
@@ -88,7 +88,7 @@ final class ExecServer {
         } catch (RuntimeFailure e) {
             return failure(code(e), String.valueOf(e.getMessage()));
         } finally {
-            places.release();
+            permits.release();
         }
     }
 

@@ -27,7 +27,7 @@ final class ExecStreams {
     private static final int PIECE_BYTES = 32 * 1024;
 
     /** The keep-alive interval. Only by sending can each hop notice that the next hop has disconnected. */
-    private static final Duration PULSE = Duration.ofSeconds(2);
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
 
     /** The streams' threads end with the command, and do little. */
     private static final long STACK_BYTES = 256 * 1024;
@@ -68,7 +68,7 @@ final class ExecStreams {
         start("errors", () -> say(command.errors(), ExecOutput.newBuilder()::setStderr));
         start("input", this::hear);
         while (true) {
-            var code = command.await(PULSE);
+            var code = command.await(KEEP_ALIVE);
             if (code.isPresent()) {
                 return ExecEnd.newBuilder().setExitCode(code.get()).build();
             }
@@ -83,11 +83,11 @@ final class ExecStreams {
                         .setError("ended: no input for " + idle.get().toSeconds() + " s")
                         .build();
             }
-            pulse();
+            keepAlive();
         }
     }
 
-    private void pulse() throws IOException {
+    private void keepAlive() throws IOException {
         try {
             if (!gone) {
                 manager.send(ExecOutput.getDefaultInstance());
@@ -152,7 +152,7 @@ final class ExecStreams {
                 case SIZE -> command.resize(screen(message.getSize()));
                 case LET_GO -> {
                     alone = true;
-                    pulse();
+                    keepAlive();
                 }
                 case ORDER, VOLUMES, INPUT_NOT_SET ->
                     LOG.log(Level.DEBUG, "ignoring a message that does not apply to a running command");

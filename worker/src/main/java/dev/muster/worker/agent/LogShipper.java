@@ -29,14 +29,14 @@ final class LogShipper {
     /** Each subscription costs a few threads and a buffer. */
     private static final int MAX_SUBSCRIPTIONS = 200;
 
-    private final TaskControllers roster;
+    private final TaskControllers controllers;
     private final LogReader reader;
     private final RateLimit limit;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, LogSubscription> subscriptions = new HashMap<>();
 
-    LogShipper(TaskControllers roster, LogReader reader, LongSupplier nanoClock) {
-        this.roster = roster;
+    LogShipper(TaskControllers controllers, LogReader reader, LongSupplier nanoClock) {
+        this.controllers = controllers;
         this.reader = reader;
         this.limit = new RateLimit(BYTES_PER_SECOND, nanoClock);
     }
@@ -102,13 +102,16 @@ final class LogShipper {
 
     /** Why a task never started, if it did not. */
     private Optional<String> rejection(String taskId) {
-        return roster.status(taskId)
+        return controllers
+                .status(taskId)
                 .filter(status -> status.getState() == TaskState.TASK_REJECTED)
                 .map(TaskStatus::getErr);
     }
 
     private List<AssignedTask> matching(LogSelector selector) {
-        return roster.tasks().stream().filter(task -> matches(selector, task)).toList();
+        return controllers.tasks().stream()
+                .filter(task -> matches(selector, task))
+                .toList();
     }
 
     /** An empty selector matches no task. */

@@ -47,7 +47,7 @@ final class LogSubscription implements AutoCloseable {
     private static final int MIN_SHARE_BYTES = 8 * 1024;
 
     /** The keep-alive interval. While a search finds nothing, empty requests keep the manager from timing out. */
-    private static final Duration PULSE = Duration.ofSeconds(5);
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
 
     private final String id;
     private final LogSelector selector;
@@ -290,10 +290,10 @@ final class LogSubscription implements AutoCloseable {
     private boolean sendOnce() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            boolean pulse = false;
-            while (!closed && !pulse && (nothingToSay() || !ready())) {
-                boolean quiet = !changed.await(PULSE.toNanos(), TimeUnit.NANOSECONDS);
-                pulse = quiet && !options.getFollow() && ready();
+            boolean keepAlive = false;
+            while (!closed && !keepAlive && (nothingToSay() || !ready())) {
+                boolean quiet = !changed.await(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS);
+                keepAlive = quiet && !options.getFollow() && ready();
             }
             var target = call;
             if (closed || target == null) {

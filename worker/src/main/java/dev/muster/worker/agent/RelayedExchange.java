@@ -41,7 +41,7 @@ final class RelayedExchange implements Exchange {
     RelayedExchange(ContainerRequest request, Conversation<RelayOutput, RelayInput> manager) {
         this.request = request;
         this.manager = manager;
-        this.body = new Said();
+        this.body = new RequestBody();
     }
 
     @Override
@@ -147,7 +147,7 @@ final class RelayedExchange implements Exchange {
         // Everything after the body belongs to the two-way stream.
         body.transferTo(OutputStream.nullOutputStream());
         begin(200, contentType, ResponseHead.Form.CONNECTION, ByteString.EMPTY);
-        return new Duplex(new Said(), new Saying(), () -> {});
+        return new Duplex(new RequestBody(), new Saying(), () -> {});
     }
 
     private void begin(int status, String contentType, ResponseHead.Form form, ByteString whole) throws IOException {
@@ -200,7 +200,7 @@ final class RelayedExchange implements Exchange {
     }
 
     /** The data that the client sends, up to the end of its input. One thread. */
-    private final class Said extends InputStream {
+    private final class RequestBody extends InputStream {
         private ByteString piece = ByteString.EMPTY;
         private int at;
         private boolean ended;

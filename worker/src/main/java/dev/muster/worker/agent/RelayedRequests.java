@@ -18,7 +18,7 @@ final class RelayedRequests {
     private static final System.Logger LOG = System.getLogger(RelayedRequests.class.getName());
 
     /** The keep-alive interval. Only by sending can each hop notice that the next hop has disconnected. */
-    private static final Duration PULSE = Duration.ofSeconds(2);
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
 
     private final HttpProtocol protocol;
 
@@ -30,7 +30,7 @@ final class RelayedRequests {
     void handle(ContainerRequest request, Conversation<RelayOutput, RelayInput> manager) {
         var exchange = new RelayedExchange(request, manager);
         var over = new CountDownLatch(1);
-        Thread.ofVirtual().name("request-pulse").start(() -> pulse(manager, over, exchange));
+        Thread.ofVirtual().name("request-pulse").start(() -> keepAlive(manager, over, exchange));
         try {
             if (!protocol.serve(exchange)) {
                 throw new RpcFailure(RpcCode.UNAVAILABLE, "the response is incomplete");
@@ -42,10 +42,10 @@ final class RelayedRequests {
         }
     }
 
-    private static void pulse(
+    private static void keepAlive(
             Conversation<RelayOutput, RelayInput> manager, CountDownLatch over, RelayedExchange exchange) {
         try {
-            while (!over.await(PULSE.toNanos(), TimeUnit.NANOSECONDS)) {
+            while (!over.await(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS)) {
                 manager.send(RelayOutput.getDefaultInstance());
             }
         } catch (IOException e) {

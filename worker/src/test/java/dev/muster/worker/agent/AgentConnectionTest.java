@@ -59,7 +59,8 @@ class AgentConnectionTest {
 
         await("turned away", () -> old.sessions.size() >= 2);
         assertThat(old.acknowledged).isEmpty();
-        assertThat(node.agent.roster().status(id(1)).orElseThrow().getState()).isEqualTo(TASK_RUNNING);
+        assertThat(node.agent.controllers().status(id(1)).orElseThrow().getState())
+                .isEqualTo(TASK_RUNNING);
     }
 
     @Test
@@ -78,7 +79,7 @@ class AgentConnectionTest {
         manager.assign(complete(4, 99).build());
 
         await("turned away", () -> manager.sessions.size() >= 3);
-        assertThat(node.agent.roster().ids()).containsExactly(id(1));
+        assertThat(node.agent.controllers().ids()).containsExactly(id(1));
     }
 
     @Test
@@ -175,7 +176,7 @@ class AgentConnectionTest {
         await("nothing left", () -> node.lab.runtime.list().isEmpty());
         assertThat(node.heard.refusals).isNotEmpty();
         node.restart();
-        assertThat(node.agent.roster().ids()).isEmpty();
+        assertThat(node.agent.controllers().ids()).isEmpty();
     }
 
     @Test
@@ -190,7 +191,8 @@ class AgentConnectionTest {
         manager.dropSession();
 
         await("refused", () -> !node.heard.refusals.isEmpty());
-        assertThat(node.agent.roster().status(id(1)).orElseThrow().getState()).isEqualTo(TASK_RUNNING);
+        assertThat(node.agent.controllers().status(id(1)).orElseThrow().getState())
+                .isEqualTo(TASK_RUNNING);
         assertThat(node.lab.runtime.list()).hasSize(1);
     }
 

@@ -104,10 +104,11 @@ final class AgentLab implements AutoCloseable {
                 new HostUsage(Path.of("/proc"), directory),
                 exchange -> exchange.respond(
                         200, "text/plain", (exchange.method() + " " + exchange.path()).getBytes(UTF_8)),
-                id -> agent.roster().tasks().stream()
+                id -> agent.controllers().tasks().stream()
                         .filter(task -> TaskNames.containerId(task.id()).equals(id))
                         .findFirst(),
-                new NodeVolumes(lab.services.volumes(), () -> agent.roster().volumeUsers()),
+                new NodeVolumes(
+                        lab.services.volumes(), () -> agent.controllers().volumeUsers()),
                 new Random(1));
         agent.start();
     }

@@ -95,7 +95,7 @@ class AgentTest {
 
         manager.assign(complete(1, 1, task(web(1))).setMore(true).build());
         manager.assign(complete(1, 2, revision(web(1))).setMore(true).build());
-        assertThat(node.agent.roster().ids()).isEmpty();
+        assertThat(node.agent.controllers().ids()).isEmpty();
         manager.assign(complete(1, 3, task(web(2))).build());
 
         awaitState(manager, 1, TASK_RUNNING);
@@ -119,7 +119,7 @@ class AgentTest {
                         .build());
 
         awaitState(manager, 1, TASK_SHUTDOWN);
-        await("task 2 erased", () -> node.agent.roster().ids().equals(java.util.Set.of(id(1))));
+        await("task 2 erased", () -> node.agent.controllers().ids().equals(java.util.Set.of(id(1))));
         await("acknowledged", () -> manager.acknowledged.contains(generation(1, 2)));
     }
 
@@ -159,7 +159,9 @@ class AgentTest {
         manager.close();
         await("connection lost", () -> !node.agent.connected());
         node.lab.runtime.end(TaskNames.containerId(id(1)), 4, false);
-        await("failed", () -> node.agent.roster().status(id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);
+        await(
+                "failed",
+                () -> node.agent.controllers().status(id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);
         var next = node.manager(port);
 
         awaitState(next, 1, TaskState.TASK_FAILED);
@@ -227,7 +229,9 @@ class AgentTest {
         assertThat(node.lab.network.programmed()).hasSize(programs + 1);
         assertThat(node.lab.network.programmed().getLast().endpoints()).hasSize(1);
         node.lab.runtime.end(TaskNames.containerId(id(1)), 9, false);
-        await("watched", () -> node.agent.roster().status(id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);
+        await(
+                "watched",
+                () -> node.agent.controllers().status(id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);
         var next = node.manager();
         node.connect(next.address());
         awaitState(next, 1, TaskState.TASK_FAILED);

@@ -2,9 +2,9 @@ package dev.muster.docker.container;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ContainerRequest;
+import dev.muster.api.Filter;
 import dev.muster.api.RelayInput;
 import dev.muster.api.RelayOutput;
-import dev.muster.api.Filter;
 import dev.muster.api.ResponseHead;
 import dev.muster.api.channel.CallFailure;
 import dev.muster.docker.request.DockerRequest;
@@ -62,8 +62,8 @@ public final class ContainerRelay {
         exchange.onClientGone(node::close);
         var relay = new ContainerRelay(exchange, node);
         try (node) {
-            relay.say(exchange.body());
-            relay.hear();
+            relay.sendInput(exchange.body());
+            relay.relayResponse();
         } finally {
             if (relay.connection.isPresent()) {
                 relay.connection.get().close();
@@ -71,11 +71,11 @@ public final class ContainerRelay {
         }
     }
 
-    private void say(InputStream said) {
+    private void sendInput(InputStream source) {
         Thread.ofVirtual().name("container-request").start(() -> {
             var piece = new byte[PIECE_BYTES];
             try {
-                for (int n = said.read(piece); n >= 0; n = said.read(piece)) {
+                for (int n = source.read(piece); n >= 0; n = source.read(piece)) {
                     node.send(RelayInput.newBuilder()
                             .setData(ByteString.copyFrom(piece, 0, n))
                             .build());
@@ -87,14 +87,14 @@ public final class ContainerRelay {
         });
     }
 
-    private void hear() throws IOException {
+    private void relayResponse() throws IOException {
         try {
             for (var next = node.next(); next.isPresent(); next = node.next()) {
-                var said = next.get();
-                if (said.hasHead()) {
-                    begin(said.getHead());
-                } else if (said.hasData() && out != null) {
-                    said.getData().writeTo(out);
+                var source = next.get();
+                if (source.hasHead()) {
+                    begin(source.getHead());
+                } else if (source.hasData() && out != null) {
+                    source.getData().writeTo(out);
                 }
             }
         } catch (CallFailure e) {
@@ -127,7 +127,7 @@ public final class ContainerRelay {
                 var client = exchange.hijack(head.getContentType());
                 connection = Optional.of(client);
                 out = client.output();
-                say(client.input());
+                sendInput(client.input());
             }
             case UNRECOGNIZED -> throw broken("its node answers in a form that this manager does not know");
         }

@@ -1,10 +1,10 @@
 package dev.muster.docker.container;
 
-import dev.muster.api.RelayOutput;
-import dev.muster.api.RelayInput;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
+import dev.muster.api.RelayInput;
+import dev.muster.api.RelayOutput;
 import dev.muster.docker.container.ContainerPlaces.Place;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;

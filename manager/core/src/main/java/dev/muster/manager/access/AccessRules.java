@@ -1,19 +1,15 @@
 package dev.muster.manager.access;
 
-import dev.muster.api.ControlCalls;
 import dev.muster.api.ControlGrpc;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.ExecGrpc;
 import dev.muster.api.LogBrokerGrpc;
 import dev.muster.api.MembershipGrpc;
 import dev.muster.api.NodeCaGrpc;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeChannelGrpc;
 import dev.muster.api.ProposalsGrpc;
 import dev.muster.api.ReadsGrpc;
 import dev.muster.api.UsagesGrpc;
-import dev.muster.rpc.Call;
-import dev.muster.rpc.UserRole;
 import io.grpc.MethodDescriptor;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,8 +74,8 @@ public final class AccessRules {
         put(rules, Rule.MANAGERS, NodeChannelGrpc.getOpenMethod(), ExecGrpc.getAskMethod());
         put(rules, Rule.ANY_NODE, NodeChannelGrpc.getListenMethod(), NodeChannelGrpc.getAcceptMethod());
         put(rules, Rule.ANY_NODE, ExecGrpc.getServeMethod());
-return Map.copyOf(rules);
-}
+        return Map.copyOf(rules);
+    }
 
     private static void put(Map<String, Rule> rules, Rule rule, MethodDescriptor<?, ?>... calls) {
         for (var call : calls) {

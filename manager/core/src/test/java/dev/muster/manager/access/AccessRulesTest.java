@@ -2,17 +2,13 @@ package dev.muster.manager.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.pki.PeerIdentity;
-import dev.muster.rpc.Call;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -44,8 +40,7 @@ class AccessRulesTest {
         }
 
         assertThat(calls).hasSizeGreaterThan(15);
-        assertThat(AccessRules.all().keySet())
-                .containsExactlyInAnyOrderElementsOf(calls);
+        assertThat(AccessRules.all().keySet()).containsExactlyInAnyOrderElementsOf(calls);
     }
 
     @ParameterizedTest

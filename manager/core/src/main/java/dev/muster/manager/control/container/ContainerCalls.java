@@ -21,7 +21,7 @@ public final class ContainerCalls {
 
     private final Transactions transactions;
     private final NodeChannel nodes;
-    private final Semaphore places = new Semaphore(MAX);
+    private final Semaphore permits = new Semaphore(MAX);
 
     public ContainerCalls(Transactions transactions, NodeChannel nodes) {
         this.transactions = transactions;
@@ -39,15 +39,15 @@ public final class ContainerCalls {
      * @throws dev.muster.rpc.RpcFailure if the node cannot be reached
      */
     public Conversation<RelayInput, RelayOutput> ask(Task task, ContainerRequest request) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED,
                     MAX + " requests for containers of other nodes are under way: end one, or ask another manager");
         }
         try {
-            return new ClosingConversation<>(nodes.open(task.getNodeId(), NodeCall.RELAY, request), places::release);
+            return new ClosingConversation<>(nodes.open(task.getNodeId(), NodeCall.RELAY, request), permits::release);
         } catch (RuntimeException e) {
-            places.release();
+            permits.release();
             throw e;
         }
     }

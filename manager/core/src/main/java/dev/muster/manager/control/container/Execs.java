@@ -23,7 +23,7 @@ public final class Execs {
 
     private final Transactions transactions;
     private final NodeChannel nodes;
-    private final Semaphore places = new Semaphore(MAX);
+    private final Semaphore permits = new Semaphore(MAX);
 
     public Execs(Transactions transactions, NodeChannel nodes) {
         this.transactions = transactions;
@@ -45,7 +45,7 @@ public final class Execs {
                 .setNodeId(task.getNodeId())
                 .clearRequest()
                 .build();
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED,
                     MAX + " commands are running in containers through this manager: end one, or ask another manager");
@@ -53,9 +53,9 @@ public final class Execs {
         try {
             var record = RecordedExec.begin(transactions, state, task, resolved);
             var command = record.follow(() -> nodes.open(task.getNodeId(), NodeCall.EXEC, resolved));
-            return new ClosingConversation<>(command, places::release);
+            return new ClosingConversation<>(command, permits::release);
         } catch (RuntimeException e) {
-            places.release();
+            permits.release();
             throw e;
         }
     }

@@ -38,7 +38,7 @@ public final class Volumes {
 
     private final Transactions transactions;
     private final NodeChannel nodes;
-    private final Semaphore places = new Semaphore(MAX);
+    private final Semaphore permits = new Semaphore(MAX);
 
     public Volumes(Transactions transactions, NodeChannel nodes) {
         this.transactions = transactions;
@@ -89,7 +89,7 @@ public final class Volumes {
     }
 
     private <Q extends MessageLite, R extends MessageLite> R ask(Node node, NodeCall<Q, Empty, R> call, Q request) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             throw new ControlFailure(
                     RpcCode.RESOURCE_EXHAUSTED, "this manager asks for " + MAX + " volumes already: try again");
         }
@@ -100,7 +100,7 @@ public final class Volumes {
         } catch (RpcFailure e) {
             throw new ControlFailure(e.code(), e.text());
         } finally {
-            places.release();
+            permits.release();
         }
     }
 
