@@ -131,18 +131,11 @@ public final class ManagerNode implements AutoCloseable {
         this.proposer = new ProposalGate(
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
         this.lockWatch = new LockWatch(keys, states, around.identitySeal());
-        var leaderLogs = new LeaderLogs(link);
         var legacy = new LegacyExecEndpoint(logs::tell, states, sources.nanoTime(), sources.secureRandom());
         var calls =
                 new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
         var nodes = new CallRouter(link::channel, calls);
-        this.control = control(
-                (selector, options, sink) -> {
-                    if (!leaderLogs.read(selector, options, sink)) {
-                        logs.read(selector, options, sink);
-                    }
-                },
-                nodes);
+        this.control = control(throughLeader(new LeaderLogs(link), logs), nodes);
         var writer = new Writer(proposer, states, sources.clock());
         var admission = new NodeAdmission(
                 writer, sources.clock(), new Signers(outside(), sources.secureRandom(), sources.clock()));
@@ -191,6 +184,14 @@ public final class ManagerNode implements AutoCloseable {
     private static void failed(ManagerContext around, Throwable cause) {
         boolean temporary = cause instanceof RaftException raft && raft.temporary();
         around.failed().accept(temporary ? new ManagerFailure(String.valueOf(cause.getMessage()), cause) : cause);
+    }
+
+    private static LogSource throughLeader(LeaderLogs leader, LogBroker local) {
+        return (selector, options, sink) -> {
+            if (!leader.read(selector, options, sink)) {
+                local.read(selector, options, sink);
+            }
+        };
     }
 
     private Control control(LogSource logs, NodeChannel nodes) {
