@@ -57,8 +57,11 @@
 
         <!-- Build tools. The gRPC generator is older than the runtime: its code runs on every later runtime. -->
         <errorprone.version>2.52.0</errorprone.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
+
+        <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.plugin>
 
         <!-- The build scripts give the abbreviated commit as -Dmuster.commit. -->
         <muster.commit>unknown</muster.commit>
@@ -469,7 +472,7 @@
                         <arg>-Werror</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</arg>
+                        <arg>${errorprone.plugin} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
                         <path>
@@ -477,8 +480,29 @@
                             <artifactId>error_prone_core</artifactId>
                             <version>${errorprone.version}</version>
                         </path>
+                        <!-- Holds the main sources to @NullMarked. -->
+                        <path>
+                            <groupId>com.uber.nullaway</groupId>
+                            <artifactId>nullaway</artifactId>
+                            <version>${nullaway.version}</version>
+                        </path>
                     </annotationProcessorPaths>
                 </configuration>
+                <executions>
+                    <execution>
+                        <!-- Without NullAway: JUnit sets fields after the constructor, and a null in a test only fails that test. -->
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <compilerArgs>
+                                <arg>-Xlint:all,-classfile,-processing,-serial</arg>
+                                <arg>-Werror</arg>
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>${errorprone.plugin} -Xep:NullAway:OFF</arg>
+                            </compilerArgs>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
