@@ -1,9 +1,9 @@
 /**
- * The API on the daemon's local socket. The calls of {@code muster.v1.NodeControl} work without a cluster and are
- * implemented here; the manager implements the calls about the cluster. May use {@code host}, {@code member},
- * {@code docker} and {@code metrics}.
+ * The daemon's listeners for users: the local socket, the TCP port for clients with certificates, and the dashboard's
+ * port. They serve the routes of the manager's gate, of Docker's API and of the dashboard. The calls of {@code
+ * muster.v1.NodeControl} work without a cluster and are implemented here.
  *
- * <p>Start reading at {@link dev.muster.node.api.LocalApi}.
+ * <p>May use {@code host}, {@code member} and {@code metrics}. Start reading at {@code ApiRoutes}.
  */
 @NullMarked
 package dev.muster.node.api;

@@ -1,6 +1,9 @@
 /**
  * The dashboard: pages for operators, served by every manager from its own state. {@code view} turns the state into the
- * data of a page, templates in {@code src/main/jte} turn that into HTML, {@code session} identifies the user.
+ * data of a page, templates in {@code src/main/jte} turn that into HTML, {@code session} identifies the user. Forms
+ * make their calls through the manager's gate.
+ *
+ * <p>Start reading at {@code Dashboard}.
  */
 @NullMarked
 package dev.muster.manager.dashboard;
