@@ -236,6 +236,18 @@ class ArchitectureTest {
     }
 
     @Test
+    void theWorkAroundsForRatisDoNotSeeTheRestOfRaft() {
+        forbid("dev.muster.manager.raft.*..", "dev.muster.manager.raft");
+    }
+
+    @Test
+    void theObjectModelNeedsNoTransport() {
+        for (String part : List.of("dev.muster.rpc..", "dev.muster.stack..", "dev.muster.net..")) {
+            forbid(part, "io.grpc..", "io.netty..", "dev.muster.http..", "dev.muster.pki..");
+        }
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         for (String module : List.of("manager", "worker", "net", "stack", "cli", "docker", "node", "manager.control")) {
             slices().matching("dev.muster." + module + ".(*)..")
