@@ -220,10 +220,6 @@ final class HostSide implements AutoCloseable {
         return lost.contains(address);
     }
 
-    boolean mayHaveLeftovers() {
-        return leftovers.any();
-    }
-
     /** @param held addresses of the sandboxes that are present */
     void sweep(Set<Ipv4> held) {
         if (!leftovers.any()) {

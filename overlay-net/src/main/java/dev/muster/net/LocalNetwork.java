@@ -135,10 +135,6 @@ final class LocalNetwork implements AutoCloseable {
         local.add(address);
     }
 
-    boolean mayHaveLeftovers() {
-        return leftovers.any();
-    }
-
     /** Removes the ports of sandboxes that no longer exist. */
     void sweep() {
         if (!leftovers.any()) {

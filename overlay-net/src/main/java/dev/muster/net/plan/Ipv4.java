@@ -1,9 +1,5 @@
 package dev.muster.net.plan;
 
-import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-
 /** An IPv4 address, ordered as numbers are. */
 public record Ipv4(int bits) implements Comparable<Ipv4> {
     public static final Ipv4 LOOPBACK = new Ipv4(0x7f000001);
@@ -50,14 +46,6 @@ public record Ipv4(int bits) implements Comparable<Ipv4> {
 
     public byte[] octets() {
         return new byte[] {(byte) (bits >>> 24), (byte) (bits >>> 16), (byte) (bits >>> 8), (byte) bits};
-    }
-
-    public InetAddress toInetAddress() {
-        try {
-            return Inet4Address.getByAddress(octets());
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 
     /** Eight hexadecimal digits, for names of links and chains. */

@@ -47,10 +47,6 @@ final class ContentStore {
         this.client = client;
     }
 
-    boolean has(String digest) {
-        return size(digest).isPresent();
-    }
-
     /** Empty if the blob is not there. */
     OptionalLong size(String digest) {
         try {

@@ -146,11 +146,6 @@ public final class TaskNetworks {
         }
     }
 
-    /** True if a network is in place. */
-    public boolean open() {
-        return current().isPresent();
-    }
-
     private Optional<SandboxNetwork> current() {
         lock.lock();
         try {

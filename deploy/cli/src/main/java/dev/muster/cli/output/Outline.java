@@ -1,7 +1,6 @@
 package dev.muster.cli.output;
 
 import dev.muster.api.ShownText;
-import java.util.List;
 
 /** Lines {@code Title:   text} for {@code --pretty}, indented by sections. */
 public final class Outline {
@@ -35,11 +34,6 @@ public final class Outline {
 
     public Outline end() {
         depth--;
-        return this;
-    }
-
-    public Outline items(List<String> items) {
-        items.forEach(item -> plain("- " + item));
         return this;
     }
 

@@ -2,7 +2,6 @@ package dev.muster.cli.output;
 
 import dev.muster.api.Availability;
 import dev.muster.api.LetterCase;
-import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
@@ -62,10 +61,6 @@ public final class Words {
             case REACHABILITY_UNREACHABLE -> "Unreachable";
             case REACHABILITY_UNKNOWN, UNRECOGNIZED -> "Unknown";
         };
-    }
-
-    public static String role(NodeRole role) {
-        return role == NodeRole.ROLE_MANAGER ? "manager" : "worker";
     }
 
     public static String mode(ServiceSpec spec) {
