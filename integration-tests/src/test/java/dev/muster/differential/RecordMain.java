@@ -109,16 +109,16 @@ final class RecordMain {
     }
 
     /** Something that can be looked at again and again. */
-    private interface Sight {
+    private interface Observation {
         List<String> lines() throws IOException;
     }
 
-    private static List<String> settled(String what, Sight sight) throws IOException {
+    private static List<String> settled(String what, Observation observation) throws IOException {
         long quiet = SETTLED.dividedBy(LOOK);
         List<String> last = List.of();
         long same = 0;
         for (long looks = BOUND.dividedBy(LOOK); looks > 0 && same < quiet; looks--) {
-            List<String> now = sight.lines();
+            List<String> now = observation.lines();
             same = now.equals(last) ? same + 1 : 0;
             last = now;
             LockSupport.parkNanos(LOOK.toNanos());

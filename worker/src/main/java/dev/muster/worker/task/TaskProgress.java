@@ -9,6 +9,7 @@ import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.task.TaskSituation.Container;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
@@ -140,7 +141,7 @@ final class TaskProgress {
     }
 
     StatusNotes remarks() {
-        return remarks.get();
+        return Objects.requireNonNull(remarks.get());
     }
 
     void healthChanged(HealthState.Phase phase) {

@@ -50,7 +50,7 @@ record NetworkUse(Network network, List<Node> nodes) {
                         name(service),
                         service(
                                 service,
-                                byService.get(service.getId()),
+                                byService.getOrDefault(service.getId(), List.of()),
                                 task -> hosts.getOrDefault(task.getNodeId(), ""))));
         return json.put("Services", used);
     }

@@ -45,7 +45,7 @@ class ContainerApiTest {
     Path directory;
 
     private TaskLab lab;
-    private TaskControllers roster;
+    private TaskControllers controllers;
     private HttpServer server;
     private Client client;
     private volatile UserRole role = UserRole.ADMIN;
@@ -53,12 +53,12 @@ class ContainerApiTest {
     @BeforeEach
     void run() {
         lab = new TaskLab(directory).withNetworks();
-        roster = new TaskControllers(lab.services, new TaskLab.Reports());
-        roster.assign(task(1, RestartPolicy.Condition.ANY));
-        roster.assign(task(2, RestartPolicy.Condition.NONE));
-        await("both run", () -> roster.running().size() == 2);
+        controllers = new TaskControllers(lab.services, new TaskLab.Reports());
+        controllers.assign(task(1, RestartPolicy.Condition.ANY));
+        controllers.assign(task(2, RestartPolicy.Condition.NONE));
+        await("both run", () -> controllers.running().size() == 2);
         var api = new ContainerApi(
-                new Containers(lab.services, () -> roster, Optional.empty()),
+                new Containers(lab.services, () -> controllers, Optional.empty()),
                 new HostUsage(Path.of("/proc"), directory));
         server = new HttpServer(exchange -> api.handle(asked(exchange)));
         client = new Client(directory.resolve("s"));
@@ -89,7 +89,7 @@ class ContainerApiTest {
     @AfterEach
     void stop() {
         server.close();
-        roster.close();
+        controllers.close();
         lab.close();
     }
 
@@ -99,26 +99,26 @@ class ContainerApiTest {
                 .setTaskId(TaskLab.id(1))
                 .setMessage("container " + NAME + " is paused: run 'muster unpause " + NAME + "' on its node")
                 .build();
-        await("it runs", () -> roster.status(TaskLab.id(1)).orElseThrow().getState() == TaskState.TASK_RUNNING);
+        await("it runs", () -> controllers.status(TaskLab.id(1)).orElseThrow().getState() == TaskState.TASK_RUNNING);
         client.post("/containers/" + NAME + "/pause", "");
-        assertThat(roster.problems()).containsExactly(problem);
+        assertThat(controllers.problems()).containsExactly(problem);
 
-        roster.close();
-        roster = new TaskControllers(lab.services, new TaskLab.Reports());
-        roster.assign(task(1, RestartPolicy.Condition.ANY));
-        await("the pause is found", () -> !roster.problems().isEmpty());
-        assertThat(roster.problems()).containsExactly(problem);
-        assertThat(roster.status(TaskLab.id(1)).orElseThrow().getState()).isEqualTo(TaskState.TASK_RUNNING);
+        controllers.close();
+        controllers = new TaskControllers(lab.services, new TaskLab.Reports());
+        controllers.assign(task(1, RestartPolicy.Condition.ANY));
+        await("the pause is found", () -> !controllers.problems().isEmpty());
+        assertThat(controllers.problems()).containsExactly(problem);
+        assertThat(controllers.status(TaskLab.id(1)).orElseThrow().getState()).isEqualTo(TaskState.TASK_RUNNING);
 
         client.post("/containers/" + NAME + "/unpause", "");
-        assertThat(roster.problems()).isEmpty();
+        assertThat(controllers.problems()).isEmpty();
     }
 
     @Test
     void aPausedContainerThatIsStoppedIsNoProblem() {
         client.post("/containers/" + NAME + "/pause", "");
         client.post("/containers/" + NAME + "/stop?t=0", "");
-        assertThat(roster.problems()).isEmpty();
+        assertThat(controllers.problems()).isEmpty();
     }
 
     private static String filters(String json) {
@@ -210,12 +210,14 @@ class ContainerApiTest {
     @Test
     void aRestartFailsTheTaskSoThatItsServiceReplacesIt() {
         assertThat(client.post("/containers/web.1/restart?t=0", "").status()).isEqualTo(204);
-        await("it has failed", () -> roster.status(TaskLab.id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);
-        assertThat(roster.status(TaskLab.id(1)).orElseThrow().getErr()).isEqualTo("restarted by ann");
+        await(
+                "it has failed",
+                () -> controllers.status(TaskLab.id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);
+        assertThat(controllers.status(TaskLab.id(1)).orElseThrow().getErr()).isEqualTo("restarted by ann");
         var refused = client.post("/containers/web.2/restart", "");
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.body()).contains("--restart-condition none");
-        assertThat(roster.running()).containsOnlyKeys(TaskLab.id(2));
+        assertThat(controllers.running()).containsOnlyKeys(TaskLab.id(2));
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.muster.pki.NodeIdentity;
 import io.netty.handler.ssl.SslContext;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,13 +63,17 @@ final class ListenerCertificate {
         return List.copyOf(names);
     }
 
+    private ApiCertificates.Server server() {
+        return Objects.requireNonNull(server.get(), "follow has not been called");
+    }
+
     /** The TLS context for the next connection. */
     SslContext tls() {
-        return server.get().tls();
+        return server().tls();
     }
 
     /** The fingerprint that users compare with the one in their browser. */
     String fingerprint() {
-        return server.get().fingerprint();
+        return server().fingerprint();
     }
 }

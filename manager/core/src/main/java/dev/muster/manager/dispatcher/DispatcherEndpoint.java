@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC service that agents talk to. Its server identifies the caller ({@link Caller#interceptor}) and has checked
+ * The gRPC service that agents talk to. Its server identifies the caller ({@link Caller#current}) and has checked
  * the caller's role; calls block, so give the server an executor of virtual threads. Answers only while this manager
  * leads. Any thread.
  */

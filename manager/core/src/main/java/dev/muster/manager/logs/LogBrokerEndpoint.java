@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 
 /**
- * The gRPC service by which agents send logs. Its server identifies the caller ({@link Caller#interceptor}) and has
+ * The gRPC service by which agents send logs. Its server identifies the caller ({@link Caller#current}) and has
  * checked the caller's role. Any thread.
  */
 public final class LogBrokerEndpoint extends LogBrokerGrpc.LogBrokerImplBase {
