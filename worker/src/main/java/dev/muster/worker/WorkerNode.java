@@ -23,7 +23,9 @@ import dev.muster.worker.container.Standalones;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ContainerdImages;
+import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.UserImages;
+import dev.muster.worker.log.ContainerLogs;
 import dev.muster.worker.metrics.ContainerMetrics;
 import dev.muster.worker.metrics.DeviceMetrics;
 import dev.muster.worker.metrics.WrittenBytes;
@@ -273,6 +275,10 @@ public final class WorkerNode implements AutoCloseable {
         return services.runtime();
     }
 
+    public ImageService images() {
+        return services.images();
+    }
+
     /** The same images, with the operations that users need. */
     public UserImages userImages() {
         return userImages;
@@ -280,6 +286,10 @@ public final class WorkerNode implements AutoCloseable {
 
     public HostEvents events() {
         return services.events();
+    }
+
+    public ContainerLogs logs() {
+        return services.logs();
     }
 
     public NodeVolumes volumes() {
