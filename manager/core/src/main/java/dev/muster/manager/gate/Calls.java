@@ -1,6 +1,7 @@
 package dev.muster.manager.gate;
 
 import com.google.protobuf.Message;
+import dev.muster.api.AuditSubject;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
@@ -19,14 +20,13 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
  * The {@link ControlCalls} of one caller. The command's routes, Docker's API and the dashboard all make them here: each
  * is checked against its rule, and its answer has only what the caller may see. Blocks; a call that is refused or fails
  * throws {@link ControlFailure}.
- *
- * @param control for the few operations that are no call, such as invitations
  */
 public record Calls(Control control, HttpCaller caller) {
     private record Method(Call<? extends Message, ? extends Message> call, BiFunction<Calls, Message, Message> run) {}
@@ -117,6 +117,29 @@ public record Calls(Control control, HttpCaller caller) {
     public Conversation<ExecInput, ExecOutput> exec(ExecOrder order) {
         check(ControlCalls.exec());
         return control.execs().open(order);
+    }
+
+    /** Creates an account whose password nobody knows, for {@link #invite}. */
+    public void createWithoutPassword(String user, String role) {
+        check(ControlCalls.createUser());
+        control.invitations().create(user, role);
+    }
+
+    /** Returns a code with which the user can choose a password. */
+    public String invite(String user) {
+        check(ControlCalls.updateUser());
+        return control.invitations().make(user);
+    }
+
+    /** The names of the variables that had a value in the stack's last deploy; empty if they are not known. */
+    public Optional<List<String>> stackVariables(String stack) {
+        check(ControlCalls.applyStack());
+        return control.stacks().variables(stack);
+    }
+
+    /** Records in the audit log that the caller is shown something confidential. */
+    public void recordShown(String action, AuditSubject.Builder subject, String what) {
+        control.audit().note(action, List.of(subject.build()), what);
     }
 
     private void check(Call<?, ?> call) {

@@ -24,7 +24,6 @@ import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.SyntaxFailure;
-import java.util.List;
 import java.util.TreeMap;
 
 /** Actions on the cluster itself. One request. */
@@ -55,15 +54,12 @@ final class ClusterActions {
     /** Anyone with a token can join, so the audit log records who has seen the tokens. */
     private Part joinCommands() {
         GetClusterResponse cluster = cluster();
-        calls.control()
-                .audit()
-                .note(
-                        "ShowJoinTokens",
-                        List.of(AuditSubject.newBuilder()
-                                .setKind(Kind.KIND_CLUSTER)
-                                .setId(cluster.getCluster().getId())
-                                .build()),
-                        "");
+        calls.recordShown(
+                "ShowJoinTokens",
+                AuditSubject.newBuilder()
+                        .setKind(Kind.KIND_CLUSTER)
+                        .setId(cluster.getCluster().getId()),
+                "");
         String address =
                 calls.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                         .filter(node ->

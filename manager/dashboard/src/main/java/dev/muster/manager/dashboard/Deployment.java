@@ -64,8 +64,7 @@ final class Deployment {
      * its loss. If it is not known which had one, any may have, as far as the deploy updates something.
      */
     private List<PlanView.Lost> lost(Form form, StackResult.Parsed parsed, ApplyStackResponse plan) {
-        Optional<List<String>> known =
-                calls.control().stacks().variables(parsed.specs().getNamespace());
+        Optional<List<String>> known = calls.stackVariables(parsed.specs().getNamespace());
         boolean updates =
                 plan.getActionsList().stream().anyMatch(action -> action.getAction() == StackAction.Action.UPDATE);
         return parsed.unset().stream()

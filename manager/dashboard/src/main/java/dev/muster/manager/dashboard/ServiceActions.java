@@ -173,16 +173,13 @@ final class ServiceActions {
                 .findFirst()
                 .orElseThrow(() -> new HttpFailure(404, name(service) + " has no variable " + form.text("variable")))
                 .substring(prefix.length());
-        calls.control()
-                .audit()
-                .note(
-                        "ShowValue",
-                        List.of(AuditSubject.newBuilder()
-                                .setKind(Kind.KIND_SERVICE)
-                                .setId(service.getId())
-                                .setName(name(service))
-                                .build()),
-                        form.text("variable"));
+        calls.recordShown(
+                "ShowValue",
+                AuditSubject.newBuilder()
+                        .setKind(Kind.KIND_SERVICE)
+                        .setId(service.getId())
+                        .setName(name(service)),
+                form.text("variable"));
         return new Part(Pages.write(out -> JtevalueGenerated.render(out, null, value)));
     }
 

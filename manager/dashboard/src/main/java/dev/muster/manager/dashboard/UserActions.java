@@ -35,7 +35,7 @@ final class UserActions {
     private Outcome add(Form form) {
         String name = form.text("user").strip();
         if (form.text("password").isEmpty()) {
-            calls.control().invitations().create(name, form.text("role"));
+            calls.createWithoutPassword(name, form.text("role"));
             return invite(name);
         }
         User user = calls.call(
@@ -51,7 +51,7 @@ final class UserActions {
 
     /** The code comes after the #, so it appears in no log. */
     private Part invite(String name) {
-        String code = calls.control().invitations().make(name);
+        String code = calls.invite(name);
         String link = "/#for=" + URLEncoder.encode(name, StandardCharsets.UTF_8) + "&invitation=" + code;
         return new Part(Pages.write(out -> JteinvitationGenerated.render(out, null, name, link)));
     }

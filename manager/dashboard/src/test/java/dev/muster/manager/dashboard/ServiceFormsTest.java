@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.api.AuditEntry;
@@ -11,6 +12,7 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.http.HttpCaller;
+import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PlanView.Field;
@@ -27,6 +29,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every form of a service that has only a name and an image. Clients send it without a mode, or with an empty one. */
@@ -125,6 +129,34 @@ class ServiceFormsTest {
         spec.getReplicatedBuilder().setReplicas(3);
         spec.getTaskBuilder().setForceUpdate(1).getContainerBuilder().addEnv("PASSWORD=swordfish");
         assertThat(db().getSpec()).isEqualTo(spec.build());
+    }
+
+    /** The router lets the responder reach every form, so only the check in {@code Calls} is left. */
+    @ParameterizedTest
+    @CsvSource({
+        "change, changing image needs the role operator",
+        "add-user, needs the role admin",
+        "invite, needs the role admin"
+    })
+    void callsRefuseARespondersFormThatItsRouteHasLetThrough(String action, String reason) {
+        var responder = new HttpCaller("ann", UserRole.RESPONDER, "192.0.2.1");
+        var router = new Router((_, exchange, handler) -> handler.handle(exchange.by(responder)));
+        Actions.addTo(router, () -> cluster.control, () -> {});
+        var fields = new TreeMap<>(view().fields());
+        fields.putAll(Map.of("image", "other", "user", "eve", "role", "admin", "password", ""));
+        var exchange = new AskedExchange(
+                "POST",
+                "/do/" + action,
+                Map.of(),
+                new JsonMapper().valueToTree(fields).toString());
+        long version = cluster.state().version();
+
+        assertThatThrownBy(() -> router.handle(exchange))
+                .hasMessageContaining(reason)
+                .isInstanceOfSatisfying(
+                        HttpFailure.class,
+                        refusal -> assertThat(refusal.status()).isEqualTo(403));
+        assertThat(cluster.state().version()).isEqualTo(version);
     }
 
     @Test
