@@ -1,6 +1,7 @@
 package dev.muster.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +9,10 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import dev.muster.api.ReplicatedJobMode;
 import dev.muster.api.ReplicatedMode;
 import java.util.List;
@@ -120,6 +123,37 @@ class ArchitectureTest {
                 .resideInAnyPackage("dev.muster.docker..", "dev.muster.manager.dashboard..")
                 .should()
                 .accessTargetWhere(call)
+                .check(classes);
+    }
+
+    /**
+     * A state reaches the dashboard only through {@code Views}. The exceptions show none: they identify callers, and
+     * count failures, of which {@code PageCache} keeps those of the view's services.
+     */
+    @Test
+    void theDashboardReadsTheClusterOnlyThroughTheGate() {
+        String dashboard = "dev.muster.manager.dashboard";
+        noClasses()
+                .that()
+                .resideInAPackage(dashboard + "..")
+                .and()
+                .haveNameNotMatching(".*[.](FailureWatch|Dashboard|LoginRoutes)")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "a source of the state, its usage or its logs",
+                        access ->
+                                access.getTargetOwner().getName().matches(".*[.](ClusterStates|ClusterUsage|Control)")))
+                .check(classes);
+        noFields()
+                .that()
+                .areDeclaredInClassesThat()
+                .resideInAPackage(dashboard + "..")
+                .and()
+                .areDeclaredInClassesThat()
+                .haveNameNotMatching(".*[.](FailureWatch|Sessions|PageModel)")
+                .should(ArchConditions.be(DescribedPredicate.<JavaField>describe(
+                        "a state or a source of one",
+                        field -> field.getType().getName().matches(".*[.](ClusterStates?|ClusterUsage)([>,].*)?"))))
                 .check(classes);
     }
 

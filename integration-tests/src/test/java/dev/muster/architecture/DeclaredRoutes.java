@@ -79,7 +79,7 @@ final class DeclaredRoutes {
     }
 
     static List<Route> ofDashboard() {
-        var context = new DashboardContext(null, null, null, null, "", null, null);
+        var context = new DashboardContext(null, null, null, "", null, null);
         return new Dashboard(context, null, null, null, Optional.empty(), null).routes();
     }
 }

@@ -111,7 +111,13 @@ class EveryRouteTest {
     void theDashboardHasTheRolesOfTheManual() {
         List<Route> routes = DeclaredRoutes.ofDashboard();
         assertThat(namesFor(UserRole.VIEWER, routes.stream()))
-                .containsExactlyInAnyOrder("GET /view/{page...}", "GET /lines", "POST /logout");
+                .noneMatch(name -> name.matches("GET /view/(users|audit).*"))
+                .filteredOn(name -> !name.startsWith("GET /view/"))
+                .containsExactlyInAnyOrder("GET /lines", "POST /logout");
+        assertThat(routes)
+                .filteredOn(route ->
+                        route.pattern().startsWith("/view/") && route.rule().role() != UserRole.VIEWER)
+                .allMatch(route -> route.pattern().matches("/view/(users|audit).*"));
         assertThat(namesFor(UserRole.RESPONDER, routes.stream()).map(name -> name.replace("POST /do/", "")))
                 .containsExactlyInAnyOrder("scale", "restart", "restart-services", "rollback", "pause", "resume");
         assertThat(namesFor(UserRole.OPERATOR, routes.stream()))

@@ -15,6 +15,7 @@ import dev.muster.docker.cluster.EventRoutes;
 import dev.muster.docker.cluster.NodeNetworks;
 import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Handler;
+import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
@@ -45,7 +46,7 @@ final class MemoryCluster {
     private Control control = control(states);
 
     MemoryCluster() {
-        var router = new Router(Gate.ofRoot());
+        var router = new Router(new Gate(_ -> HttpCaller.ROOT));
         new ClusterRoutes(() -> control, NodeNetworks.NONE, () -> NOW).addTo(router);
         new EventRoutes(new EventFeed(Optional::empty, () -> NOW), () -> AFTER_ALL).addTo(router);
         api = new VersionNegotiation(router, "1");

@@ -9,6 +9,7 @@ import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.docker.request.DockerRequest;
+import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
@@ -54,7 +55,7 @@ class ClusterRoutesTest {
     private final LocalLog log = new LocalLog(new ClusterStates());
     private final List<String> resolved = new ArrayList<>();
     private final EventFeed events = new EventFeed(() -> Optional.of(log.states()), () -> NOW);
-    private final Router router = new Router(Gate.ofRoot());
+    private final Router router = new Router(new Gate(_ -> HttpCaller.ROOT));
     private boolean manager = true;
     private List<Network> networksHere = List.of();
     private String version = "1.51";

@@ -15,6 +15,7 @@ import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.session.TrustedProxy;
 import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.gate.Views;
 import dev.muster.manager.peer.MissingQuorum;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.net.plan.EgressPool;
@@ -81,8 +82,7 @@ final class DashboardListener implements AutoCloseable {
         var sessions = new Sessions(() -> manager.keys().shared("dashboard"), this::state, clock);
         this.failures = new FailureWatch(manager.states(), clock);
         var context = new DashboardContext(
-                this::state,
-                manager.usage(),
+                new Views(this::state, manager.usage()),
                 failures::lastHour,
                 manager::control,
                 host.facts().hostname(),

@@ -47,11 +47,6 @@ public final class Gate implements Access {
         this.audit = Optional.of(audit);
     }
 
-    /** For a socket that only root can open. */
-    public static Gate ofRoot() {
-        return new Gate(_ -> HttpCaller.ROOT);
-    }
-
     @Override
     public void let(Route route, Exchange exchange, Handler handler) throws IOException {
         // Before the caller is looked up: if the caller loses the role meanwhile, either this check or the watch thread

@@ -18,7 +18,6 @@ import dev.muster.manager.gate.Gate;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.Rule;
-import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -31,23 +30,23 @@ import java.util.Optional;
  * in and fetches the content from {@code /view} plus the address. Any thread.
  */
 public final class Dashboard implements Handler {
-    /** The terminal writes style elements of its own. */
-    private static final String SHELL_STYLE = "style-src 'self' 'unsafe-inline'";
 
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
                     + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
+    /** The terminal writes style elements of its own. */
+    private static final String SHELL_POLICY = POLICY.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'");
+
+    /** Marks the routes for callers who are not signed in. They show nothing of the cluster, and do not pass the gate. */
+    private static final Rule PUBLIC = Rule.view(ObjectType.OBJECT).named("Public");
+
     private final Sessions sessions;
     private final Identities identities;
     private final ConnectionLimits behindProxy = new ConnectionLimits();
     private final LoginRoutes logins;
-    private final InvitationRoutes invited;
-    private final Assets assets = new Assets();
-    private final byte[] document;
-    private final byte[] shell;
-    private final Gate access;
-    private final Router inside;
+    private final Gate gate;
+    private final Router router = new Router(this::admit);
 
     /** @param provider an identity provider with which users can also sign in; empty if there is none */
     public Dashboard(
@@ -60,27 +59,33 @@ public final class Dashboard implements Handler {
         this.sessions = sessions;
         this.identities = identities;
         this.logins = new LoginRoutes(context, codes, sessions, identities, provider);
-        this.invited = new InvitationRoutes(context.control(), sessions, identities);
-        this.document =
-                Pages.document(assets, provider.map(OpenId::name).orElse("")).getBytes(StandardCharsets.UTF_8);
-        this.shell = Pages.shell(assets).getBytes(StandardCharsets.UTF_8);
-        this.access = new Gate(
+        this.gate = new Gate(
                 identities, new CallAudit(() -> audit(context), context.host(), context.clock(), Runnable::run));
+        var assets = new Assets();
+        String document = Pages.document(assets, provider.map(OpenId::name).orElse(""));
+        router.add("GET", "/{address...}", PUBLIC, html(document, POLICY))
+                .add("GET", "/shell/{task...}", PUBLIC, html(Pages.shell(assets), SHELL_POLICY))
+                .add("GET", "/assets/{file...}", PUBLIC, assets::send)
+                .add("POST", "/login", PUBLIC, logins::login)
+                .add("POST", "/invited", PUBLIC, logins::acceptInvitation)
+                .add("POST", "/provider", PUBLIC, logins::leaveForProvider);
         var cache = new PageCache(context);
-        var pages = new Pages(cache, context);
         var shells = new Shells(context.control(), random);
-        Rule users = Rule.of(UserRole.ADMIN, "UsersView", ObjectType.OBJECT);
         Rule exec = ControlCalls.exec().rule();
-        this.inside = Actions.addTo(new Router(access), context.control(), cache::forget)
-                .add("GET", "/view/{page...}", Rule.view(ObjectType.OBJECT), pages::send)
-                .add("GET", "/view/users", users, pages::send)
-                .add("GET", "/view/users/{user}", users, pages::send)
-                .add("GET", "/view/audit", ControlCalls.listAudit().rule().named("AuditView"), pages::send)
+        new Pages(cache, context).addTo(router);
+        Actions.addTo(router, context.control(), cache::clear)
                 .add("GET", "/lines", ControlCalls.serviceLogs().rule(), new LogLines(context)::send)
                 .add("POST", "/terminal/{task}", exec.named("UseTerminal"), shells::run)
                 .add("POST", "/typed/{shell}", exec.named("UseTyped").recording(Recorded.NOTHING), shells::type)
                 .add("POST", "/resized/{shell}", exec.named("UseResized").recording(Recorded.NOTHING), shells::resize)
                 .add("POST", "/logout", Rule.view(ObjectType.OBJECT), logins::logout);
+    }
+
+    private static Handler html(String document, String policy) {
+        byte[] bytes = document.getBytes(StandardCharsets.UTF_8);
+        return exchange -> exchange.responseHeader("Content-Security-Policy", policy)
+                .responseHeader("Cache-Control", "no-cache")
+                .respond(200, "text/html; charset=utf-8", bytes);
     }
 
     /** Empty while there is no leader, so that no answer waits for an entry that cannot be written. */
@@ -114,32 +119,23 @@ public final class Dashboard implements Handler {
     private void answer(Exchange exchange) throws IOException {
         exchange.responseHeader("Content-Security-Policy", POLICY)
                 .responseHeader("X-Content-Type-Options", "nosniff")
-                .responseHeader("Referrer-Policy", "no-referrer");
-        String path = exchange.path();
+                .responseHeader("Referrer-Policy", "no-referrer")
+                .responseHeader("Cache-Control", "no-store");
         if (exchange.method().equals("POST")) {
             requireOwnPage(exchange);
         }
-        if (exchange.method().equals("POST") && path.equals("/login")) {
-            logins.login(exchange);
-        } else if (exchange.method().equals("POST") && path.equals("/invited")) {
-            invited.enter(exchange);
-        } else if (exchange.method().equals("POST") && path.equals("/provider")) {
-            logins.leaveForProvider(exchange);
-        } else if (!exchange.method().equals("GET") || path.startsWith("/view/") || path.equals("/lines")) {
-            exchange.responseHeader("Cache-Control", "no-store");
-            if (path.startsWith("/view/")) {
-                sessions.renewal(exchange).ifPresent(cookie -> exchange.responseHeader("Set-Cookie", cookie));
-            }
-            inside.handle(exchange);
-        } else if (path.startsWith("/assets/")) {
-            assets.send(exchange);
-        } else if (path.startsWith("/shell/")) {
-            exchange.responseHeader("Content-Security-Policy", POLICY.replace("style-src 'self'", SHELL_STYLE))
-                    .responseHeader("Cache-Control", "no-cache")
-                    .respond(200, "text/html; charset=utf-8", shell);
-        } else {
-            exchange.responseHeader("Cache-Control", "no-cache").respond(200, "text/html; charset=utf-8", document);
+        router.handle(exchange);
+    }
+
+    private void admit(Route route, Exchange exchange, Handler handler) throws IOException {
+        if (route.rule().equals(PUBLIC)) {
+            handler.handle(exchange);
+            return;
         }
+        if (route.pattern().startsWith(Pages.PREFIX)) {
+            sessions.renewal(exchange).ifPresent(cookie -> exchange.responseHeader("Set-Cookie", cookie));
+        }
+        gate.let(route, exchange, handler);
     }
 
     /** Refuses cross-site requests. Browsers send the origin of a request; other programs need not. */
@@ -157,12 +153,14 @@ public final class Dashboard implements Handler {
 
     /** The routes for users who have signed in. */
     public List<Route> routes() {
-        return inside.routes();
+        return router.routes().stream()
+                .filter(route -> !route.rule().equals(PUBLIC))
+                .toList();
     }
 
     /** Ends the log streams and shells of users who were signed out or whose role has changed. */
     public void endWhatIsRefused() {
-        access.cutWhatIsRefused();
+        gate.cutWhatIsRefused();
     }
 
     /** Tells the other managers about logouts that could not be sent immediately. Blocks while they do not answer. */

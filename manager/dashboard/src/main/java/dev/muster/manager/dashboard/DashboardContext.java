@@ -3,8 +3,7 @@ package dev.muster.manager.dashboard;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.dashboard.view.Failures;
 import dev.muster.manager.dashboard.view.Freshness;
-import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.usage.ClusterUsage;
+import dev.muster.manager.gate.Views;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -12,16 +11,14 @@ import java.util.function.Supplier;
 /**
  * The dashboard's access to the cluster, for reading and for changes. Any thread.
  *
- * @param state this manager's state, with or without a leader
- * @param usage the resource usage of nodes and tasks
+ * @param views what each caller may read of this manager's state
  * @param failures task failures of the last hour, by service id
  * @param control the same calls that the command makes
  * @param host this manager's display name
  * @param contact this manager's contact with the other managers
  */
 public record DashboardContext(
-        Supplier<ClusterState> state,
-        ClusterUsage usage,
+        Views views,
         Supplier<Map<String, Failures>> failures,
         Supplier<Control> control,
         String host,

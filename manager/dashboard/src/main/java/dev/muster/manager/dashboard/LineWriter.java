@@ -10,6 +10,7 @@ import dev.muster.api.log.LogOrder;
 import dev.muster.api.log.LogPattern;
 import dev.muster.manager.dashboard.view.TaskEnd;
 import dev.muster.manager.dashboard.view.Terminal;
+import dev.muster.manager.gate.Views;
 import dev.muster.manager.state.ClusterState;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +22,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 
 /** Writes log lines for the page's script: one JSON object per line. One thread. */
 final class LineWriter {
@@ -30,7 +30,7 @@ final class LineWriter {
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final OutputStream out;
-    private final Supplier<ClusterState> state;
+    private final Views.View cluster;
     private final Optional<LogPattern> search;
 
     /** Tasks that have written lines to this stream, and whose end has not been reported yet. */
@@ -38,9 +38,9 @@ final class LineWriter {
 
     private final TreeSet<String> ended = new TreeSet<>();
 
-    LineWriter(OutputStream out, Supplier<ClusterState> state, Optional<LogPattern> search) {
+    LineWriter(OutputStream out, Views.View cluster, Optional<LogPattern> search) {
         this.out = out;
-        this.state = state;
+        this.cluster = cluster;
         this.search = search;
     }
 
@@ -49,7 +49,7 @@ final class LineWriter {
         if (!ended.contains(taskId)) {
             running.add(taskId);
         }
-        var line = begin(LogOrder.of(message), who(state.get(), taskId));
+        var line = begin(LogOrder.of(message), who(cluster.state(), taskId));
         line.put(
                 "text",
                 Terminal.pieces(message.getLine().toStringUtf8(), search).stream()
@@ -66,12 +66,13 @@ final class LineWriter {
 
     /** Reports the end of tasks that have written lines to this stream. */
     void ends() throws IOException {
+        ClusterState state = cluster.state();
         for (String taskId : List.copyOf(running)) {
-            Optional<TaskEnd> end = state.get().task(taskId).flatMap(task -> TaskEnd.of(state.get(), task));
+            Optional<TaskEnd> end = state.task(taskId).flatMap(task -> TaskEnd.of(state, task));
             if (end.isPresent()) {
                 running.remove(taskId);
                 ended.add(taskId);
-                var line = begin(end.get().place(), who(state.get(), taskId));
+                var line = begin(end.get().place(), who(state, taskId));
                 line.put("text", List.of(List.of(end.get().text(), "", 0)));
                 line.put("end", end.get().mark().css());
                 write(line);

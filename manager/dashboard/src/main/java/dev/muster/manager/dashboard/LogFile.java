@@ -77,7 +77,7 @@ final class LogFile {
             for (String warning : warnings) {
                 out.write("# Lines are missing: " + ShownText.line(warning) + "\n");
             }
-            var state = context.state().get();
+            var state = context.views().of(exchange.caller()).state();
             for (LogMessage line : lines.inOrder()) {
                 out.write(STAMP.format(Timestamps.instant(line.getTimestamp())));
                 out.write(' ');

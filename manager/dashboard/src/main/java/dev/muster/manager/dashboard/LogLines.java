@@ -60,7 +60,7 @@ final class LogLines {
         Thread reader = Thread.currentThread();
         exchange.onClientGone(reader::interrupt);
         try (OutputStream out = exchange.stream(200, "application/x-ndjson")) {
-            var writer = new LineWriter(out, context.state(), question.search());
+            var writer = new LineWriter(out, context.views().of(exchange.caller()), question.search());
             try {
                 var calls = new Calls(context.control().get(), exchange.caller());
                 NewestLines page = page(

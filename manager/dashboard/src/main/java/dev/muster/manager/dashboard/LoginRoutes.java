@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Actor;
+import dev.muster.api.User;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
@@ -11,38 +12,25 @@ import dev.muster.manager.dashboard.session.Session;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.login.SignIn;
 import dev.muster.manager.write.CurrentActor;
+import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Signs users in and out. They sign in with the code of a link that {@code muster dashboard} printed, or with name and
- * password. Any thread.
+ * Signs users in and out. They sign in with the code of a link that {@code muster dashboard} printed, with name and
+ * password, at an identity provider, or by accepting an invitation. Any thread.
+ *
+ * @param provider an identity provider with which users can also sign in; empty if there is none
  */
-final class LoginRoutes {
+record LoginRoutes(
+        DashboardContext context,
+        LoginCodes codes,
+        Sessions sessions,
+        Identities identities,
+        Optional<OpenId> provider) {
     private static final System.Logger LOG = System.getLogger(LoginRoutes.class.getName());
 
-    private final DashboardContext context;
-    private final LoginCodes codes;
-    private final Sessions sessions;
-    private final Identities identities;
-    private final Optional<OpenId> provider;
-
-    /** @param provider an identity provider with which users can also sign in; empty if there is none */
-    LoginRoutes(
-            DashboardContext context,
-            LoginCodes codes,
-            Sessions sessions,
-            Identities identities,
-            Optional<OpenId> provider) {
-        this.provider = provider;
-        this.context = context;
-        this.codes = codes;
-        this.sessions = sessions;
-        this.identities = identities;
-    }
-
-    /** Answers with the half of the session that the page keeps; the other one is a cookie. */
     void login(Exchange exchange) throws IOException {
         Form form = Form.of(exchange);
         Sessions.Halves halves;
@@ -58,9 +46,30 @@ final class LoginRoutes {
             var _ = sessions.end(exchange);
             tellOthers();
         }
-        exchange.responseHeader("Set-Cookie", halves.cookie())
-                .responseHeader("Cache-Control", "no-store")
-                .respond(200, "text/plain", halves.key().getBytes(StandardCharsets.UTF_8));
+        respond(exchange, halves);
+    }
+
+    /** The user chooses a password, with the link of an admin. */
+    void acceptInvitation(Exchange exchange) throws IOException {
+        identities.requireDoor(exchange);
+        Form form = Form.of(exchange);
+        String address = identities.address(exchange);
+        try {
+            var invitations = context.control().get().invitations();
+            User user = invitations.accept(form.text("user"), form.text("invitation"), form.text("password"), address);
+            respond(exchange, sessions.start(user));
+        } catch (RpcFailure failure) {
+            throw new HttpFailure(failure.code().httpStatus(), failure.text());
+        }
+    }
+
+    /** Answers with the half of the session that the page keeps; the other one is a cookie. */
+    private static void respond(Exchange exchange, Sessions.Halves halves) throws IOException {
+        respond(exchange.responseHeader("Set-Cookie", halves.cookie()), halves.key());
+    }
+
+    private static void respond(Exchange exchange, String text) throws IOException {
+        exchange.respond(200, "text/plain", text.getBytes(StandardCharsets.UTF_8));
     }
 
     private Sessions.Halves byCode(Exchange exchange, String code) {
@@ -101,9 +110,7 @@ final class LoginRoutes {
 
     /** Answers with the address of the identity provider's login page. */
     void leaveForProvider(Exchange exchange) throws IOException {
-        String address = provider(exchange).begin(Form.of(exchange).text("site"));
-        exchange.responseHeader("Cache-Control", "no-store")
-                .respond(200, "text/plain", address.getBytes(StandardCharsets.UTF_8));
+        respond(exchange, provider(exchange).begin(Form.of(exchange).text("site")));
     }
 
     private Sessions.Halves byProvider(Exchange exchange, Form form) {
@@ -139,15 +146,10 @@ final class LoginRoutes {
         if (identities.isKnownByProxy(exchange)) {
             throw new HttpFailure(409, "The proxy in front of this dashboard has signed you in: sign out there.");
         }
-        exchange.responseHeader("Set-Cookie", sessions.end(exchange))
-                .respond(
-                        200,
-                        "text/plain",
-                        (tellOthers()
-                                        ? "You are signed out."
-                                        : "You are signed out on this manager. The others hear of it as soon as a"
-                                                + " majority of managers answers.")
-                                .getBytes(StandardCharsets.UTF_8));
+        exchange.responseHeader("Set-Cookie", sessions.end(exchange));
+        String here =
+                "You are signed out on this manager. The others hear of it as soon as a majority of managers answers.";
+        respond(exchange, tellOthers() ? "You are signed out." : here);
     }
 
     /** Stores in the cluster which sessions have ended here; false if some are not stored yet. */

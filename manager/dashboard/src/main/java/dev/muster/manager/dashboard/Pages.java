@@ -1,43 +1,67 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.api.ControlCalls;
+import dev.muster.api.Kind;
 import dev.muster.http.Exchange;
 import dev.muster.http.Gzip;
 import dev.muster.http.HttpFailure;
+import dev.muster.http.Router;
 import dev.muster.manager.dashboard.page.JtedocumentGenerated;
-import dev.muster.manager.dashboard.page.JtehealthGenerated;
-import dev.muster.manager.dashboard.page.JtelogsGenerated;
-import dev.muster.manager.dashboard.page.JtenodeGenerated;
-import dev.muster.manager.dashboard.page.JtenodesGenerated;
 import dev.muster.manager.dashboard.page.JteshellGenerated;
-import dev.muster.manager.dashboard.view.Frame;
 import dev.muster.manager.dashboard.view.Freshness;
-import dev.muster.manager.dashboard.view.HealthView;
-import dev.muster.manager.dashboard.view.LogsView;
-import dev.muster.manager.dashboard.view.NodeView;
-import dev.muster.manager.dashboard.view.NodesView;
-import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.manager.dashboard.view.Query;
-import dev.muster.manager.dashboard.view.Summary;
+import dev.muster.manager.gate.Views;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Renders pages from this manager's state. Any thread. */
-final class Pages {
-    private static final String PREFIX = "/view/";
+/** The routes of the pages. A page is made from the caller's view of the cluster. Any thread. */
+record Pages(PageCache cache, DashboardContext context) {
+    static final String PREFIX = "/view/";
 
-    private final PageCache cache;
-    private final DashboardContext context;
-    private final ServicePages services;
+    /** More parameters than any page uses. */
+    private static final int MAX_PARAMETERS = 20;
 
-    Pages(PageCache cache, DashboardContext context) {
-        this.cache = cache;
-        this.context = context;
-        this.services = new ServicePages(context);
+    Router addTo(Router router) {
+        Rule all = Rule.view(ObjectType.OBJECT);
+        add(router, "", all, PageRenderer::overview);
+        add(router, "services", all, PageRenderer::services);
+        add(router, "stacks", all, PageRenderer::stacks);
+        add(router, "deploy", all, PageRenderer::deploy);
+        add(router, "nodes", all, PageRenderer::nodes);
+        add(router, "health", all, PageRenderer::health);
+        add(router, "logs", all, PageRenderer::logs);
+        add(router, "networks", all, PageRenderer::networks);
+        add(router, "secrets", all, page -> page.payloads(Kind.KIND_SECRET));
+        add(router, "configs", all, page -> page.payloads(Kind.KIND_CONFIG));
+        add(router, "volumes", all, PageRenderer::volumes);
+        add(router, "users", Rule.of(UserRole.ADMIN, "UsersView", ObjectType.OBJECT), PageRenderer::users);
+        add(router, "audit", ControlCalls.listAudit().rule().named("AuditView"), PageRenderer::audit);
+        router.add(
+                "GET",
+                PREFIX + "stacks/{name...}/deploy",
+                all,
+                exchange -> send(exchange, "stacks", exchange.pathParameter("name"), PageRenderer::deploy));
+        return router.add("GET", PREFIX + "{page...}", all, exchange -> {
+            throw new HttpFailure(404, "There is no page /" + exchange.pathParameter("page"));
+        });
+    }
+
+    private void add(Router router, String page, Rule rule, Function<PageRenderer, String> render) {
+        router.add("GET", PREFIX + page, rule, exchange -> send(exchange, page, "", render));
+        router.add(
+                "GET",
+                PREFIX + page + "/{name...}",
+                rule,
+                exchange -> send(exchange, page, exchange.pathParameter("name"), render));
     }
 
     /**
@@ -64,10 +88,20 @@ final class Pages {
                 JteshellGenerated.render(out, null, assets.address("vendor/xterm.css"), assets.address("shell.js")));
     }
 
-    void send(Exchange exchange) throws IOException {
-        String page = exchange.path().substring(PREFIX.length());
-        PageRequest visit = PageRequest.of(exchange, page);
-        String html = cache.page(visit.toString(), model -> page(model, visit));
+    private void send(Exchange exchange, String page, String name, Function<PageRenderer, String> render)
+            throws IOException {
+        var query = new TreeMap<String, String>();
+        exchange.queryNames().stream()
+                .limit(MAX_PARAMETERS)
+                .forEach(parameter ->
+                        query.put(parameter, exchange.query(parameter).orElse("")));
+        var request = new PageRenderer.Request(
+                page, name, exchange.caller().role(), new Query(query), LogSearch.of(exchange::queryAll));
+        Views.View view = context.views().of(exchange.caller());
+        String html = cache.page(view, exchange.path() + " " + request, model -> {
+            var freshness = Freshness.of(model.state(), context.contact().get(), model.now());
+            return render.apply(new PageRenderer(request, view, model, context.host(), freshness));
+        });
         // An unchanged page is not sent again. The clock in the frame does not count as a change.
         String tag = "\"" + Hashes.of(html.replaceFirst("<time [^>]*>[^<]*</time> <span>UTC", "")) + "\"";
         exchange.responseHeader("ETag", tag)
@@ -77,48 +111,6 @@ final class Pages {
         } else {
             Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
         }
-    }
-
-    private String page(PageModel model, PageRequest visit) {
-        Query query = new Query(visit.query());
-        String name = visit.name();
-        String filter = visit.filter();
-        int number = visit.number();
-        Freshness freshness = Freshness.of(model.state(), context.contact().get(), model.now());
-        Function<Summary, Frame> frame =
-                summary -> Frame.of(model, visit.page(), context.host(), visit.role(), summary, freshness);
-        return switch (visit.page()) {
-            case "" -> services.overview(model, query, frame);
-            case "services" -> services.services(model, name, query, frame);
-            case "stacks" -> services.stacks(model, name, visit.role(), query, frame);
-            case "deploy" -> services.deploy(model, name, visit.role(), frame);
-            case "nodes" ->
-                name.isEmpty()
-                        ? nodes(NodesView.of(model, filter, number), frame)
-                        : NodeView.of(model, name, visit.role() == UserRole.ADMIN)
-                                .map(view -> write(
-                                        out -> JtenodeGenerated.render(out, null, frame.apply(view.summary()), view)))
-                                .orElseThrow(() -> new HttpFailure(404, "There is no node " + name));
-            case "health" -> {
-                HealthView view = HealthView.of(model, freshness);
-                yield write(out -> JtehealthGenerated.render(out, null, frame.apply(view.summary()), view));
-            }
-            case "logs" -> {
-                LogsView view = LogsView.of(
-                        model,
-                        visit.logs(),
-                        !visit.text("wrap").equals("off"),
-                        !visit.text("times").equals("off"));
-                yield write(out -> JtelogsGenerated.render(out, null, frame.apply(view.summary()), view));
-            }
-            default ->
-                ObjectPages.page(model, visit, frame)
-                        .orElseThrow(() -> new HttpFailure(404, "There is no page /" + visit.path()));
-        };
-    }
-
-    private static String nodes(NodesView view, Function<Summary, Frame> frame) {
-        return write(out -> JtenodesGenerated.render(out, null, frame.apply(view.summary()), view));
     }
 
     /** A part of a page. */

@@ -1,7 +1,7 @@
 /**
  * The dashboard: pages for operators, served by every manager from its own state. {@code view} turns the state into the
- * data of a page, templates in {@code src/main/jte} turn that into HTML, {@code session} identifies the user. Forms
- * make their calls through the manager's gate.
+ * data of a page, templates in {@code src/main/jte} turn that into HTML, {@code session} identifies the user. Pages
+ * get the state from the manager's gate, and forms make their calls through it.
  *
  * <p>Start reading at {@code Dashboard}.
  */

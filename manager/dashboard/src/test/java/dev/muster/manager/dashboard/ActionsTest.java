@@ -11,6 +11,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.UpdateStatus;
+import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
@@ -49,7 +50,7 @@ class ActionsTest {
             () -> Simulation.START,
             new Random(1),
             new SecureRandom());
-    private final Router router = Actions.addTo(new Router(Gate.ofRoot()), () -> control, () -> {});
+    private final Router router = Actions.addTo(new Router(new Gate(_ -> HttpCaller.ROOT)), () -> control, () -> {});
 
     @BeforeEach
     void cluster() {

@@ -1,9 +1,11 @@
 package dev.muster.manager.dashboard;
 
+import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
+import dev.muster.manager.gate.Views;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.faults.Quiet;
 import dev.muster.manager.simulation.scale.Figure;
@@ -12,8 +14,6 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.ClusterUsage;
 import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageStore;
-import dev.muster.rpc.ObjectType;
-import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -68,8 +68,8 @@ public final class DashboardMain {
     private static void measure(ClusterState state, int nodes) throws IOException {
         var now = new AtomicReference<>(Simulation.START);
         var context = new DashboardContext(
-                () -> state,
-                new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, now::get, () -> 0),
+                new Views(
+                        () -> state, new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, now::get, () -> 0)),
                 Map::of,
                 () -> {
                     throw new IllegalStateException("nothing is changed here");
@@ -77,12 +77,7 @@ public final class DashboardMain {
                 "n0",
                 () -> Freshness.Contact.led("n0"),
                 now::get);
-        var router = new Router(Gate.ofRoot())
-                .add(
-                        "GET",
-                        "/view/{page...}",
-                        Rule.view(ObjectType.OBJECT),
-                        new Pages(new PageCache(context), context)::send);
+        var router = new Pages(new PageCache(context), context).addTo(new Router(new Gate(_ -> HttpCaller.ROOT)));
         var threads = ManagementFactory.getThreadMXBean();
         for (String page : PAGES) {
             long[] nanos = new long[ROUNDS];

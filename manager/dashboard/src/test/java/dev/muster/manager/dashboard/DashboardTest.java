@@ -13,6 +13,7 @@ import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Views;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.usage.ClusterUsage;
@@ -37,8 +38,9 @@ class DashboardTest {
     private final Sessions sessions = new Sessions(() -> secret, cluster::state, this::now);
     private final Dashboard site = new Dashboard(
             new DashboardContext(
-                    cluster::state,
-                    new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0),
+                    new Views(
+                            cluster::state,
+                            new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0)),
                     Map::of,
                     () -> {
                         throw ControlFailure.unavailable("no majority of managers answers");

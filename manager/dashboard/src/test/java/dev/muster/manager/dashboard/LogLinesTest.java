@@ -20,6 +20,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Views;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -68,8 +69,9 @@ class LogLinesTest {
             new Random(1),
             new SecureRandom());
     private final LogLines lines = new LogLines(new DashboardContext(
-            states::current,
-            new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0),
+            new Views(
+                    states::current,
+                    new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0)),
             Map::of,
             () -> control,
             "node1",

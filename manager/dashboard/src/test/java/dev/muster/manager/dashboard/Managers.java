@@ -11,6 +11,7 @@ import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.session.TrustedProxy;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Views;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
@@ -83,8 +84,9 @@ final class Managers {
         var random = new SecureRandom();
         return new Dashboard(
                 new DashboardContext(
-                        this::state,
-                        new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0),
+                        new Views(
+                                this::state,
+                                new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, this::now, () -> 0)),
                         Map::of,
                         () -> control,
                         "host",

@@ -11,6 +11,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.RootCa;
 import dev.muster.api.SecretReference;
 import dev.muster.api.channel.CallFrames;
+import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.container.ScriptedNode;
@@ -18,6 +19,7 @@ import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
+import dev.muster.manager.gate.Views;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -31,8 +33,6 @@ import dev.muster.manager.usage.LeaderUsage;
 import dev.muster.manager.usage.UsageStore;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
-import dev.muster.rpc.ObjectType;
-import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -61,16 +61,17 @@ class ObjectActionsTest {
             new Random(1),
             new SecureRandom());
     private final DashboardContext context = new DashboardContext(
-            states::current,
-            new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0),
+            new Views(
+                    states::current,
+                    new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> Simulation.START, () -> 0)),
             Map::of,
             () -> control,
             "node1",
             () -> Freshness.Contact.led("node1"),
             () -> Simulation.START);
     private final PageCache cache = new PageCache(context);
-    private final Router router = Actions.addTo(new Router(Gate.ofRoot()), () -> control, cache::forget)
-            .add("GET", "/view/{page...}", Rule.view(ObjectType.OBJECT), new Pages(cache, context)::send);
+    private final Router router = new Pages(cache, context)
+            .addTo(Actions.addTo(new Router(new Gate(_ -> HttpCaller.ROOT)), () -> control, cache::clear));
 
     @BeforeEach
     void cluster() {

@@ -22,20 +22,16 @@ import java.util.stream.Collectors;
  * @param people the names in the audit log, to choose from
  */
 public record AuditView(
-        Summary summary, Map<String, String> filters, List<String> people, List<String> actions, Page<Entry> entries) {
+        Summary summary, Map<String, String> filters, List<String> people, List<String> actions, Page<Entry> entries)
+        implements PageView {
     /** The filters' parameter names. */
     public static final List<String> FILTERS = List.of("actor", "address", "action", "object", "since");
 
     public record Entry(Age at, String who, String from, String did, String to, String detail, String result) {}
 
-    /**
-     * The entries that the filters let through.
-     *
-     * @param query the query parameters
-     */
-    public static AuditView of(PageModel model, Map<String, String> query, int page) {
-        Map<String, String> filters =
-                FILTERS.stream().collect(Collectors.toMap(name -> name, name -> query.getOrDefault(name, "")));
+    /** The entries that the filters let through. */
+    public static AuditView of(PageModel model, Query query) {
+        Map<String, String> filters = FILTERS.stream().collect(Collectors.toMap(name -> name, query::text));
         List<Entry> all = entries(model);
         Summary summary = all.isEmpty()
                 ? new Summary(Mark.NOT, "Nobody has changed anything yet.", "", "audit")
@@ -45,10 +41,10 @@ public record AuditView(
                                 + all.getFirst().at().text() + " ago.",
                         "",
                         "audit");
-        String period = query.getOrDefault("since", "");
+        String period = query.text("since");
         Instant since = Instant.MIN;
         try {
-            since = period.isBlank() ? Instant.MIN : model.now().minus(GoDuration.parse(period.strip()));
+            since = period.isEmpty() ? Instant.MIN : model.now().minus(GoDuration.parse(period));
         } catch (SyntaxFailure failure) {
             summary = new Summary(Mark.WARN, "“" + period + "” is no time such as 30m or 24h.", "", "audit");
         }
@@ -63,12 +59,11 @@ public record AuditView(
                 filters,
                 all.stream().map(Entry::who).distinct().sorted().toList(),
                 all.stream().map(Entry::did).distinct().sorted().toList(),
-                Page.of(found, _ -> "", "", page));
+                Page.of(found, "", query.page()));
     }
 
-    private static boolean has(String text, Map<String, String> query, String filter) {
-        return LetterCase.lower(text)
-                .contains(LetterCase.lower(query.getOrDefault(filter, "").strip()));
+    private static boolean has(String text, Query query, String filter) {
+        return LetterCase.lower(text).contains(LetterCase.lower(query.text(filter)));
     }
 
     /** The latest first. */

@@ -18,7 +18,8 @@ import java.util.TreeSet;
  * @param missing why a file cannot be changed here; empty if it can
  */
 public record DeployView(
-        Summary summary, String stack, List<StackFile> files, Set<String> variables, String note, String missing) {
+        Summary summary, String stack, List<StackFile> files, Set<String> variables, String note, String missing)
+        implements PageView {
 
     /**
      * The files of the last deploy, or an empty one.

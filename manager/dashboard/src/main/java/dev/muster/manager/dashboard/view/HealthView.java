@@ -26,7 +26,8 @@ public record HealthView(
         List<Certificate> certificates,
         List<ServiceView.Fact> facts,
         ClusterSettingsView settings,
-        Map<String, String> fields) {
+        Map<String, String> fields)
+        implements PageView {
     private static final int MAX_CERTIFICATES = 4;
 
     /** A manager, and the disk that its log needs. */

@@ -29,7 +29,8 @@ public record LogsView(
         boolean times,
         String problem,
         String words,
-        String lines) {
+        String lines)
+        implements PageView {
     /** Nobody reads a longer list; users type a name instead. */
     private static final int MAX_CHOICES = 200;
 

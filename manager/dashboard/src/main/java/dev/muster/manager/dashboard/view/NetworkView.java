@@ -18,7 +18,8 @@ public record NetworkView(
         NetworksView.Row network,
         Map<String, String> fields,
         List<Member> members,
-        List<ServiceView.Fact> facts) {
+        List<ServiceView.Fact> facts)
+        implements PageView {
     private static final int MAX_MEMBERS = 200;
 
     /**

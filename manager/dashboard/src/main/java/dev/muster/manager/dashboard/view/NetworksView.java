@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of networks: which services can reach each other, and whether addresses are running out. Pure. */
-public record NetworksView(Summary summary, Page<Row> networks) {
+public record NetworksView(Summary summary, Page<Row> networks) implements PageView {
 
     /**
      * A network.
@@ -49,7 +49,7 @@ public record NetworksView(Summary summary, Page<Row> networks) {
         }
     }
 
-    public static NetworksView of(ClusterState state, String filter, int page) {
+    public static NetworksView of(ClusterState state, Query query) {
         List<Row> rows = state.networks().values().stream()
                 .filter(network -> !PredefinedNetwork.is(network))
                 .filter(network -> !network.getPendingDelete())
@@ -67,8 +67,7 @@ public record NetworksView(Summary summary, Page<Row> networks) {
                                 row.subnet(),
                                 row.kind(),
                                 row.users().text()),
-                        filter,
-                        page));
+                        query));
     }
 
     static Row row(ClusterState state, Network network) {

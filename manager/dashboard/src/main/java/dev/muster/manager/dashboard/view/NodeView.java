@@ -35,7 +35,8 @@ public record NodeView(
         List<Resource> resources,
         List<Label> labels,
         List<NodeEvents.Event> events,
-        List<ServiceView.Fact> facts) {
+        List<ServiceView.Fact> facts)
+        implements PageView {
     private static final int MAX_TASKS = 200;
     private static final long NANOS = 1_000_000_000;
 

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The list of nodes, which shows the hosts that have problems. Pure. */
-public record NodesView(Summary summary, Page<Row> nodes) {
+public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
 
     /**
      * A node.
@@ -28,7 +28,7 @@ public record NodesView(Summary summary, Page<Row> nodes) {
             String labels,
             boolean drains) {}
 
-    public static NodesView of(PageModel model, String filter, int page) {
+    public static NodesView of(PageModel model, Query query) {
         List<Node> nodes = model.state().nodes().values().stream()
                 .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
                         .thenComparing(node -> node.getDescription().getHostname()))
@@ -39,8 +39,7 @@ public record NodesView(Summary summary, Page<Row> nodes) {
                 Page.of(
                         rows,
                         row -> String.join(" ", row.name(), row.status(), row.more(), row.role(), row.labels()),
-                        filter,
-                        page));
+                        query));
     }
 
     private static Row row(PageModel model, Node node) {

@@ -32,7 +32,8 @@ public record Overview(
         String tolerance,
         Query query,
         List<String> unknown,
-        boolean isEmpty) {
+        boolean isEmpty)
+        implements PageView {
 
     private static final Set<String> KNOWN = Set.of("service", "group", "all");
     private static final int MAX_PROBLEMS = 50;

@@ -14,16 +14,19 @@ public record Page<T>(List<T> rows, int found, int number, String filter) {
     private static final int ROWS = 100;
 
     /** @param text the text of a row that the filter searches */
-    static <T> Page<T> of(List<T> all, Function<T, String> text, String filter, int number) {
-        String wanted = LetterCase.lower(filter.strip());
+    static <T> Page<T> of(List<T> all, Function<T, String> text, Query query) {
+        String wanted = LetterCase.lower(query.text("q"));
         List<T> found = all.stream()
                 .filter(one -> LetterCase.lower(text.apply(one)).contains(wanted))
                 .toList();
+        return of(found, query.text("q"), query.page());
+    }
+
+    static <T> Page<T> of(List<T> found, String filter, int number) {
         int last = Math.max(1, (found.size() + ROWS - 1) / ROWS);
         int shown = Math.clamp(number, 1, last);
         int from = (shown - 1) * ROWS;
-        return new Page<>(
-                found.subList(from, Math.min(found.size(), from + ROWS)), found.size(), shown, filter.strip());
+        return new Page<>(found.subList(from, Math.min(found.size(), from + ROWS)), found.size(), shown, filter);
     }
 
     public boolean hasNext() {

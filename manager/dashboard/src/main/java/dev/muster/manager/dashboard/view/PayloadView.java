@@ -33,7 +33,8 @@ public record PayloadView(
         boolean cut,
         List<LineDifference.Line> difference,
         List<Version> versions,
-        List<ServiceView.Fact> facts) {
+        List<ServiceView.Fact> facts)
+        implements PageView {
     private static final int MAX_BYTES = 100_000;
 
     /** One of its versions, the newest first. */

@@ -12,11 +12,11 @@ import java.util.List;
  *
  * @param word secret or config
  */
-public record PayloadsView(Summary summary, String word, Page<Row> payloads) {
+public record PayloadsView(Summary summary, String word, Page<Row> payloads) implements PageView {
 
     public record Row(String name, Age changed, long version, UsedBy users) {}
 
-    public static PayloadsView of(PageModel model, Kind kind, String filter, int page) {
+    public static PayloadsView of(PageModel model, Kind kind, Query query) {
         String word = ObjectKey.word(kind);
         List<Row> rows = Payload.all(model.state(), kind)
                 .map(payload -> new Row(
@@ -38,7 +38,7 @@ public record PayloadsView(Summary summary, String word, Page<Row> payloads) {
         return new PayloadsView(
                 summary,
                 word,
-                Page.of(rows, row -> row.name() + " " + row.users().text(), filter, page));
+                Page.of(rows, row -> row.name() + " " + row.users().text(), query));
     }
 
     /** With a capital letter. */

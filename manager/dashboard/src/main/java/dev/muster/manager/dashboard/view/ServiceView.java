@@ -35,7 +35,8 @@ public record ServiceView(
         UsageCharts use,
         List<RevisionView> revisions,
         Timeline timeline,
-        Definition definition) {
+        Definition definition)
+        implements PageView {
     private static final int MAX_SLOTS = 100;
     private static final Duration SHOWN = Duration.ofMinutes(15);
 

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * @param stacks the existing stacks, for the filter
  * @param unknown query parameters that this page does not know
  */
-public record ServicesView(Summary summary, Page<Row> services, Query query, Set<String> stacks, List<String> unknown) {
+public record ServicesView(Summary summary, Page<Row> services, Query query, Set<String> stacks, List<String> unknown)
+        implements PageView {
     private static final Set<String> KNOWN = Set.of("q", "state", "stack", "node", "label", "sort", "page");
 
     /** The values of the state filter, with their display texts. */
@@ -55,7 +56,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
                 .filter(wanted)
                 .sorted(order(model, query))
                 .toList();
-        Page<ServiceHealth> page = Page.of(found, _ -> "", "", query.page());
+        Page<ServiceHealth> page = Page.of(found, "", query.page());
         List<Row> rows = page.rows().stream()
                 .map(health -> row(model, health, state.service(health.id()).orElseThrow()))
                 .toList();

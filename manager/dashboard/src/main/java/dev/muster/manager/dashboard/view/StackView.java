@@ -26,7 +26,8 @@ public record StackView(
         List<Resource> others,
         Optional<Deployed> deployed,
         List<String> changed,
-        String removalText) {
+        String removalText)
+        implements PageView {
 
     public record Resource(String kind, String name, String description) {}
 

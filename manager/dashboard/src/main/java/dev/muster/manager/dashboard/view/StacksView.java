@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The list of stacks. Pure. */
-public record StacksView(Summary summary, Page<Row> stacks) {
+public record StacksView(Summary summary, Page<Row> stacks) implements PageView {
 
     /**
      * A stack with its services; those with problems are named.
@@ -44,8 +44,7 @@ public record StacksView(Summary summary, Page<Row> stacks) {
                 .sorted(Comparator.comparing((Row row) -> !row.mark().isTrouble())
                         .thenComparing(Row::name))
                 .toList();
-        return new StacksView(
-                summary(rows), Page.of(rows, row -> row.name() + " " + row.status(), query.text("q"), query.page()));
+        return new StacksView(summary(rows), Page.of(rows, row -> row.name() + " " + row.status(), query));
     }
 
     private static Row row(PageModel model, String name, List<ServiceHealth> services) {

@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param fields the fields that each form sends: which user, and which state was shown
  * @param done the user's actions, newest first
  */
-public record UserView(Summary summary, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done) {
+public record UserView(Summary summary, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done)
+        implements PageView {
     private static final int MAX_DONE = 20;
 
     /** Empty if there is no such user. */

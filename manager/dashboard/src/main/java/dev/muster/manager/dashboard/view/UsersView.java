@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The list of users and their roles. Pure. */
-public record UsersView(Summary summary, Page<Row> users) {
+public record UsersView(Summary summary, Page<Row> users) implements PageView {
 
     public record Row(String name, String role, Optional<Age> lastLogin, Age created) {}
 
-    public static UsersView of(PageModel model, String filter, int page) {
+    public static UsersView of(PageModel model, Query query) {
         List<Row> rows = model.state().users().values().stream()
                 .map(user -> row(model, user))
                 .sorted(Comparator.comparing(Row::name))
@@ -29,7 +29,7 @@ public record UsersView(Summary summary, Page<Row> users) {
                                 + (admins == 1 ? " is admin." : " are admins."),
                         "",
                         "users");
-        return new UsersView(summary, Page.of(rows, row -> row.name() + " " + row.role(), filter, page));
+        return new UsersView(summary, Page.of(rows, row -> row.name() + " " + row.role(), query));
     }
 
     static Row row(PageModel model, User user) {

@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param locations nodes on which it has content or is mounted
  * @param more the number of such nodes that are not shown
  */
-public record VolumeView(
-        Summary summary, String name, String driver, UsedBy users, List<Location> locations, int more) {
+public record VolumeView(Summary summary, String name, String driver, UsedBy users, List<Location> locations, int more)
+        implements PageView {
     private static final int MAX_LOCATIONS = 100;
 
     /**

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The list of volumes: named volumes that have content or that a service uses. Pure. */
-public record VolumesView(Summary summary, Page<Row> volumes) {
+public record VolumesView(Summary summary, Page<Row> volumes) implements PageView {
     private static final int MAX_NODES = 4;
 
     /**
@@ -33,7 +33,7 @@ public record VolumesView(Summary summary, Page<Row> volumes) {
 
     public record Location(String id, String name, Mark mark, String status) {}
 
-    public static VolumesView of(ClusterState state, String filter, int page) {
+    public static VolumesView of(ClusterState state, Query query) {
         var names = uses(state);
         state.nodes()
                 .values()
@@ -49,8 +49,7 @@ public record VolumesView(Summary summary, Page<Row> volumes) {
                         rows,
                         row -> String.join(
                                 " ", row.name(), row.driver(), row.users().text(), hosts(row)),
-                        filter,
-                        page));
+                        query));
     }
 
     private static String hosts(Row row) {

@@ -66,7 +66,7 @@ class SentencesTest {
         });
         cluster.run(Duration.ofSeconds(10));
         var model = PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
-        assertThat(NodesView.of(model, "", 1).summary().sentence())
+        assertThat(NodesView.of(model, Query.NONE).summary().sentence())
                 .startsWith("2 of 3 nodes are ready. node2 is down since ");
         assertThat(cluster.tasks("web").stream()
                         .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)

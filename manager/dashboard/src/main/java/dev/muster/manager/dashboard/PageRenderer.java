@@ -1,0 +1,160 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.Kind;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.dashboard.page.JteauditGenerated;
+import dev.muster.manager.dashboard.page.JtedeployGenerated;
+import dev.muster.manager.dashboard.page.JtehealthGenerated;
+import dev.muster.manager.dashboard.page.JtelogsGenerated;
+import dev.muster.manager.dashboard.page.JtenetworkGenerated;
+import dev.muster.manager.dashboard.page.JtenetworksGenerated;
+import dev.muster.manager.dashboard.page.JtenodeGenerated;
+import dev.muster.manager.dashboard.page.JtenodesGenerated;
+import dev.muster.manager.dashboard.page.JteoverviewGenerated;
+import dev.muster.manager.dashboard.page.JtepayloadGenerated;
+import dev.muster.manager.dashboard.page.JtepayloadsGenerated;
+import dev.muster.manager.dashboard.page.JteserviceGenerated;
+import dev.muster.manager.dashboard.page.JteservicesGenerated;
+import dev.muster.manager.dashboard.page.JtestackGenerated;
+import dev.muster.manager.dashboard.page.JtestacksGenerated;
+import dev.muster.manager.dashboard.page.JteuserGenerated;
+import dev.muster.manager.dashboard.page.JteusersGenerated;
+import dev.muster.manager.dashboard.page.JtevolumeGenerated;
+import dev.muster.manager.dashboard.page.JtevolumesGenerated;
+import dev.muster.manager.dashboard.view.AuditView;
+import dev.muster.manager.dashboard.view.DeployView;
+import dev.muster.manager.dashboard.view.Frame;
+import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.dashboard.view.HealthView;
+import dev.muster.manager.dashboard.view.LogSearch;
+import dev.muster.manager.dashboard.view.LogsView;
+import dev.muster.manager.dashboard.view.NetworkView;
+import dev.muster.manager.dashboard.view.NetworksView;
+import dev.muster.manager.dashboard.view.NodeView;
+import dev.muster.manager.dashboard.view.NodesView;
+import dev.muster.manager.dashboard.view.NotFoundText;
+import dev.muster.manager.dashboard.view.Overview;
+import dev.muster.manager.dashboard.view.PageModel;
+import dev.muster.manager.dashboard.view.PageView;
+import dev.muster.manager.dashboard.view.PayloadView;
+import dev.muster.manager.dashboard.view.PayloadsView;
+import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.ServiceView;
+import dev.muster.manager.dashboard.view.ServicesView;
+import dev.muster.manager.dashboard.view.StackView;
+import dev.muster.manager.dashboard.view.StacksView;
+import dev.muster.manager.dashboard.view.UserView;
+import dev.muster.manager.dashboard.view.UsersView;
+import dev.muster.manager.dashboard.view.VolumeView;
+import dev.muster.manager.dashboard.view.VolumesView;
+import dev.muster.manager.gate.Views;
+import dev.muster.manager.state.ObjectKey;
+import dev.muster.rpc.UserRole;
+import gg.jte.html.HtmlInterceptor;
+import gg.jte.html.HtmlTemplateOutput;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Renders the page that one request asks for. A page with a list shows one object if the request names one. */
+record PageRenderer(Request request, Views.View cluster, PageModel model, String host, Freshness freshness) {
+    /**
+     * The inputs of a page other than the cluster.
+     *
+     * @param page the first part of the path
+     * @param name the name of the page's object; empty if the page is not about one object
+     * @param logs the query parameters of the logs page, where a name may occur several times
+     */
+    record Request(String page, String name, UserRole role, Query query, LogSearch logs) {}
+
+    @FunctionalInterface
+    private interface Template<V> {
+        void render(HtmlTemplateOutput out, @Nullable HtmlInterceptor interceptor, Frame frame, V view);
+    }
+
+    String overview() {
+        return render(JteoverviewGenerated::render, Overview.of(model, request.query()));
+    }
+
+    String services() {
+        return isList()
+                ? render(JteservicesGenerated::render, ServicesView.of(model, request.query()))
+                : render(
+                        JteserviceGenerated::render,
+                        ServiceView.of(model, request.name(), cluster::usageHistory)
+                                .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(model, request.name()))));
+    }
+
+    String stacks() {
+        return isList()
+                ? render(JtestacksGenerated::render, StacksView.of(model, request.query()))
+                : render(JtestackGenerated::render, "stack", StackView.of(model, request.name(), seesValues()));
+    }
+
+    String deploy() {
+        return render(JtedeployGenerated::render, DeployView.of(model, request.name(), seesValues()));
+    }
+
+    String nodes() {
+        boolean seesAudit = request.role() == UserRole.ADMIN;
+        return isList()
+                ? render(JtenodesGenerated::render, NodesView.of(model, request.query()))
+                : render(JtenodeGenerated::render, "node", NodeView.of(model, request.name(), seesAudit));
+    }
+
+    String health() {
+        return render(JtehealthGenerated::render, HealthView.of(model, freshness));
+    }
+
+    String logs() {
+        boolean wrap = !request.query().text("wrap").equals("off");
+        boolean times = !request.query().text("times").equals("off");
+        return render(JtelogsGenerated::render, LogsView.of(model, request.logs(), wrap, times));
+    }
+
+    String networks() {
+        return isList()
+                ? render(JtenetworksGenerated::render, NetworksView.of(model.state(), request.query()))
+                : render(JtenetworkGenerated::render, "network", NetworkView.of(model, request.name()));
+    }
+
+    String payloads(Kind kind) {
+        return isList()
+                ? render(JtepayloadsGenerated::render, PayloadsView.of(model, kind, request.query()))
+                : render(
+                        JtepayloadGenerated::render, ObjectKey.word(kind), PayloadView.of(model, kind, request.name()));
+    }
+
+    String volumes() {
+        return isList()
+                ? render(JtevolumesGenerated::render, VolumesView.of(model.state(), request.query()))
+                : render(JtevolumeGenerated::render, "volume", VolumeView.of(model.state(), request.name()));
+    }
+
+    String users() {
+        return isList()
+                ? render(JteusersGenerated::render, UsersView.of(model, request.query()))
+                : render(JteuserGenerated::render, "user", UserView.of(model, request.name()));
+    }
+
+    String audit() {
+        return render(JteauditGenerated::render, AuditView.of(model, request.query()));
+    }
+
+    private boolean isList() {
+        return request.name().isEmpty();
+    }
+
+    private boolean seesValues() {
+        return request.role().seesValues();
+    }
+
+    private <V extends PageView> String render(Template<V> template, String kind, Optional<V> view) {
+        return render(
+                template, view.orElseThrow(() -> new HttpFailure(404, "There is no " + kind + " " + request.name())));
+    }
+
+    private <V extends PageView> String render(Template<V> template, V view) {
+        Frame frame = Frame.of(model, request.page(), host, request.role(), view.summary(), freshness);
+        return Pages.write(out -> template.render(out, null, frame, view));
+    }
+}
