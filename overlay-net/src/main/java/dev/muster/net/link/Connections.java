@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -80,6 +81,10 @@ public final class Connections {
     }
 
     private static int forget(int family, byte transport, Predicate<Flow> stale) {
+        // A list takes about 10 ms even if it is empty: the kernel walks the table of all namespaces.
+        if (Sysctl.read("netfilter/nf_conntrack_count").equals(Optional.of("0"))) {
+            return 0;
+        }
         var request = new NetlinkRequest("list flows", GET, 0)
                 .netfilter()
                 .family(family)
