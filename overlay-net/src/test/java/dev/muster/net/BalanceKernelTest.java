@@ -5,24 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which tasks get new connections, on the real kernel. */
-@Tag("kernel")
+@InLab
 final class BalanceKernelTest {
     private static final String WEB1 = "web1 " + ThreeHosts.CLIENT;
     private static final String WEB2 = "web2 " + ThreeHosts.CLIENT;
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
     private NetworkNamespace web2;
 
@@ -31,13 +33,6 @@ final class BalanceKernelTest {
         cluster = new ThreeHosts();
         web1 = cluster.web("a", "web1", 11);
         web2 = cluster.web("b", "web2", 12);
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     private void publish(PortConfig port) {

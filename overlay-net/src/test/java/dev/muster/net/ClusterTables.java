@@ -143,12 +143,12 @@ final class ClusterTables {
     }
 
     /** Passes on what a node says of itself. */
-    void describe(String node, NodeNetwork said) {
+    void describe(String node, NodeNetwork status) {
         peers.replaceAll((_, peer) -> peer.getNodeId().equals(node)
                 ? peer.toBuilder()
-                        .setIpv6Ports(said.getIpv6Ports())
+                        .setIpv6Ports(status.getIpv6Ports())
                         .clearTunnelKeys()
-                        .addAllTunnelKeys(said.getTunnelKeysList())
+                        .addAllTunnelKeys(status.getTunnelKeysList())
                         .build()
                 : peer);
     }

@@ -5,23 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.dns.DnsClient.Answer;
 import dev.muster.net.dns.OutsideDns;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The DNS answers that containers get at 127.0.0.11. */
-@Tag("kernel")
+@InLab
 final class DnsKernelTest {
     private static final String RESOLVER = "127.0.0.11";
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web;
     private NetworkNamespace inner;
 
@@ -34,13 +36,6 @@ final class DnsKernelTest {
         cluster.tables.task("back", "db1", "s2", "b", "10.0.2.31/24", true);
         cluster.tables.task("back", "db2", "s2", "a", "10.0.2.32/24", true);
         inner = cluster.bystander("a", "inner", 40, "back");
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test

@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.Capture;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The network "front" with IPv6: 10.0.1.11 is fd00:1::b, and the virtual address is fd00:1::64. */
-@Tag("kernel")
+@InLab
 final class DualStackKernelTest {
     private static final String VIP = "fd00:1::64";
     /** As Java writes the addresses. */
@@ -24,7 +24,9 @@ final class DualStackKernelTest {
     private static final String WEB1 = "web1 " + PREFIX + "14";
     private static final String WEB2 = "web2 " + PREFIX + "14";
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
     private NetworkNamespace inner;
 
@@ -40,13 +42,6 @@ final class DualStackKernelTest {
         web1 = cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
         inner = cluster.bystander("a", "inner", 20, "front");
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test

@@ -3,24 +3,26 @@ package dev.muster.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.net.link.Capture;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An encrypted network on two hosts, with the real WireGuard, and a capture of the wire between them. */
-@Tag("kernel")
+@InLab
 final class EncryptionKernelTest {
     private static final String SECRET = "words-for-nobody-else";
     private static final String ANSWER = SECRET + " 10.0.2.20";
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace client;
 
     @BeforeEach
@@ -31,13 +33,6 @@ final class EncryptionKernelTest {
         cluster.traffic.serveTcp(cluster.web("b", "web2", 12), 7000, SECRET);
         client = cluster.bystander("a", "client", 20, "front", "back");
         awaitAnswer();
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     private void awaitAnswer() {

@@ -6,6 +6,7 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.link.Capture;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.Sysctl;
@@ -13,20 +14,21 @@ import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Containers call the host-mode ports of their own host. */
-@Tag("kernel")
+@InLab
 final class HairpinKernelTest {
     private static final String GATEWAY = "172.18.0.1";
     private static final String PROXY = "172.18.0.2";
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace host;
     private NetworkNamespace proxy;
     private NetworkNamespace client;
@@ -52,13 +54,6 @@ final class HairpinKernelTest {
         return cluster.enter(cluster.overlays
                 .get("a")
                 .attach(new SandboxSpec(id, id, List.of(), ports, List.of(), List.of(), List.of(), true)));
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     private void thePortAnswers() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.net.lb.Nftables;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
@@ -13,13 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever administrators delete, restart or flush by accident is restored, and open connections survive. */
-@Tag("kernel")
+@InLab
 final class HealingKernelTest {
     /**
      * The last accident: nothing translates addresses until the rules are back, so a late acknowledgement from outside can meet the
@@ -27,7 +27,9 @@ final class HealingKernelTest {
      */
     private static final String RULES = "the host's rules";
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace host;
     private NetworkNamespace web1;
     private NetworkNamespace inner;
@@ -42,13 +44,6 @@ final class HealingKernelTest {
         cluster.traffic.serveTcp(cluster.lab.outside(), 9000, "outside");
     }
 
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
-    }
-
     private Map<String, Runnable> accidents() {
         var front = cluster.hidden("a", "net-front");
         var ingress = cluster.hidden("a", "net-ingress");
@@ -60,7 +55,7 @@ final class HealingKernelTest {
         accidents.put("a container's port", () -> Lab.delete(front, "p0a00010b"));
         accidents.put("a container's port, down", () -> Lab.down(front, "p0a00010b"));
         accidents.put("a network's entries", () -> Lab.forget(front));
-        accidents.put("a network's rules", () -> flush(front));
+        accidents.put("a network's rules", () -> Lab.nft(front, "flush ruleset"));
         accidents.put("the ingress network's bridge", () -> Lab.delete(ingress, "br0"));
         accidents.put("a container's port on the ingress network", () -> Lab.delete(ingress, "p0a00000b"));
         accidents.put("the ingress network's entries", () -> Lab.forget(ingress));
@@ -73,16 +68,8 @@ final class HealingKernelTest {
         accidents.put("the host's route to the ingress network", () -> Lab.flushRoutes(host, "mu-ingress"));
         accidents.put("the host's route to its containers", () -> Lab.flushRoutes(host, "mu-egress"));
         accidents.put("the host's forwarding", () -> host.run(() -> Sysctl.write("ipv4/ip_forward", 0)));
-        accidents.put(RULES, () -> flush(host));
+        accidents.put(RULES, () -> Lab.nft(host, "flush ruleset"));
         return accidents;
-    }
-
-    private static void flush(NetworkNamespace namespace) {
-        namespace.run(() -> {
-            try (var nftables = Nftables.open()) {
-                nftables.run("flush ruleset");
-            }
-        });
     }
 
     /** All paths to and from a container on host a. */
@@ -192,6 +179,7 @@ final class HealingKernelTest {
             owner.run("table ip muster-mu {\n  flags owner;\n}\n");
             overlay.reserve(Set.of(80));
             assertThat(Traffic.ask(cluster.client, "10.88.0.1", 80)).isEqualTo("Connection refused");
+            owner.run("delete table ip muster-mu\n");
         }
         overlay.reserve(Set.of(2377));
         overlay.check();
@@ -225,7 +213,7 @@ final class HealingKernelTest {
 
     @Test
     void aFlushedFirewallIsNoticedWithinSeconds() {
-        flush(host);
+        Lab.nft(host, "flush ruleset");
         Traffic.until("the tables are back", () -> !Lab.tables(host).isEmpty());
         assertThat(ThreeHosts.answers(cluster.client, "10.88.0.1", 80)).hasSize(2);
     }

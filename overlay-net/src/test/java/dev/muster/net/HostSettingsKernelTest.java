@@ -2,28 +2,22 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts that do not route, that have jumbo frames, or that ignore pings. */
-@Tag("kernel")
+@InLab
 final class HostSettingsKernelTest {
+    @AutoClose
     private ThreeHosts cluster;
 
     @BeforeEach
     void threeHosts() {
         cluster = new ThreeHosts();
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     /** A namespace behind a second link of host a, which the client routes to through that host. */
@@ -101,18 +95,13 @@ final class HostSettingsKernelTest {
         cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
         var other = cluster.hosts.get("b");
-        Traffic.until("the host has answered", () -> count(other, "IcmpOutEchoReps") > 5);
+        Traffic.until("the host has answered", () -> Lab.icmpCount(other, "OutEchoReps") > 5);
 
         Lab.shell(other, "echo 1 >/proc/sys/net/ipv4/icmp_echo_ignore_all");
-        long before = count(other, "IcmpInEchos");
-        Traffic.until("it has ignored many pings", () -> count(other, "IcmpInEchos") > before + 20);
+        long before = Lab.icmpCount(other, "InEchos");
+        Traffic.until("it has ignored many pings", () -> Lab.icmpCount(other, "InEchos") > before + 20);
 
         assertThat(cluster.overlays.get("c").describe().getSilentHostsList()).isEmpty();
         cluster.silence("b", "c");
-    }
-
-    private static long count(NetworkNamespace host, String counter) {
-        return Long.parseLong(Lab.shell(host, "nstat -asz " + counter + " | awk 'NR > 1 { print $2 }'")
-                .strip());
     }
 }

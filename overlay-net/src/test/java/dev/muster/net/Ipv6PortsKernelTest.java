@@ -5,25 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts a and c get IPv6 addresses while tasks run on a and b. */
-@Tag("kernel")
+@InLab
 final class Ipv6PortsKernelTest {
     private static final String CLIENT = " 2001:db8:0:0:0:0:0:9";
     private static final String A = "2001:db8::1";
     private static final String C = "2001:db8::3";
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
 
     @BeforeEach
@@ -44,13 +46,6 @@ final class Ipv6PortsKernelTest {
                         "the addresses are ready",
                         () -> Lab.shell(host, "ip address show dev eth0 tentative")
                                 .isEmpty()));
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test

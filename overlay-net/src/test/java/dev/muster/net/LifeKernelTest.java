@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.net.dns.DnsClient;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
@@ -18,15 +19,16 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that come and go, daemons that restart. */
-@Tag("kernel")
+@InLab
 final class LifeKernelTest {
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
 
     @BeforeEach
@@ -34,13 +36,6 @@ final class LifeKernelTest {
         cluster = new ThreeHosts();
         web1 = cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test
@@ -190,19 +185,15 @@ final class LifeKernelTest {
     @Test
     void linksGoThoughSomethingKeepsTheirNamespaceAndNothingElseHappens() {
         var client = cluster.bystander("a", "client1", 20, "front");
-        assertThat(client.call(LifeKernelTest::links)).isGreaterThan(1);
+        assertThat(links(client)).isGreaterThan(1);
         cluster.overlays.get("a").detach("client1");
-        await(Duration.ofMinutes(2), () -> client.call(LifeKernelTest::links) == 1);
-        assertThat(client.call(LifeKernelTest::links)).as("the loopback alone").isEqualTo(1);
+        await(Duration.ofMinutes(2), () -> links(client) == 1);
+        assertThat(links(client)).as("the loopback alone").isEqualTo(1);
     }
 
-    /** In the namespace of the calling thread; two lines of the file are headings. */
-    private static int links() {
-        try {
-            return Files.readAllLines(Path.of("/proc/thread-self/net/dev")).size() - 2;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Two lines of the file are headings. */
+    private static long links(NetworkNamespace namespace) {
+        return Lab.procNet(namespace, "dev").lines().count() - 2;
     }
 
     @Test
@@ -364,7 +355,7 @@ final class LifeKernelTest {
     private static void await(Duration atMost, BooleanSupplier condition) {
         Awaitility.await()
                 .atMost(atMost)
-                .pollInterval(Duration.ofMillis(10))
+                .pollInterval(Duration.ofMillis(50))
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .untilOrTimeout(condition::getAsBoolean);

@@ -2,12 +2,12 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many containers and large tables. {@link TableCostMain} measures how long the same steps take. */
-@Tag("kernel")
+@InLab
 final class ManyTasksKernelTest {
 
     @Test

@@ -2,17 +2,19 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Containers on several hosts, on the real kernel. */
-@Tag("kernel")
+@InLab
 final class OverlayKernelTest {
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
     private NetworkNamespace web2;
 
@@ -22,13 +24,6 @@ final class OverlayKernelTest {
         web1 = cluster.web("a", "web1", 11);
         web2 = cluster.web("b", "web2", 12);
         cluster.program();
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Capture;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.Ipv4;
@@ -20,15 +21,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Incoming traffic through published ports, and outgoing traffic. */
-@Tag("kernel")
+@InLab
 final class PortsKernelTest {
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
 
     @BeforeEach
@@ -36,13 +38,6 @@ final class PortsKernelTest {
         cluster = new ThreeHosts();
         web1 = cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test
@@ -242,6 +237,7 @@ final class PortsKernelTest {
             owner.run("table ip muster-mu {\n  flags owner;\n}\n");
             assertThatThrownBy(() -> overlay.detach("pub")).isInstanceOf(OverlayException.class);
             assertThat(sandbox.netns()).exists();
+            owner.run("delete table ip muster-mu\n");
         }
 
         overlay.detach("pub");
@@ -277,12 +273,11 @@ final class PortsKernelTest {
 
     @Test
     void aFirewallThatRemovesEverythingIsRepairedByTheNextCall() {
-        cluster.hosts.get("c").run(() -> {
-            try (var nftables = Nftables.open()) {
-                nftables.run("flush ruleset");
-            }
-        });
-        assertThat(Traffic.ask(cluster.client, "10.88.0.3", 80)).isEqualTo("Connection refused");
+        try (var nftables = cluster.hosts.get("c").call(Nftables::open)) {
+            nftables.run("flush ruleset");
+            // Before the slow close, so that no periodic repair comes first.
+            assertThat(Traffic.ask(cluster.client, "10.88.0.3", 80)).isEqualTo("Connection refused");
+        }
         cluster.program();
         assertThat(ThreeHosts.answers(cluster.client, "10.88.0.3", 80))
                 .containsExactly("web1 " + ThreeHosts.CLIENT, "web2 " + ThreeHosts.CLIENT);

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+/** Runs alone: each check binds the data path port, which the next one must find free again. */
+@Isolated
 @Tag("kernel")
 final class PreflightKernelTest {
     private Lab lab;

@@ -4,21 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PortProtocol;
 import dev.muster.net.dns.DnsClient;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's address in a network, or the network's identifier, changes while containers are on it. */
-@Tag("kernel")
+@InLab
 final class ReaddressKernelTest {
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
     private NetworkNamespace client;
 
@@ -34,13 +36,6 @@ final class ReaddressKernelTest {
         web1 = cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
         client = cluster.bystander("a", "client", 20, "front");
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     private void everythingWorks(String nodeAddress) {

@@ -3,20 +3,22 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.OPEN_FIREWALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The overlay beside ufw and firewalld themselves. They run on host "a", with a copy of their default settings. */
-@Tag("kernel")
+@InLab
 final class RealFirewallsKernelTest {
     private static final String HOST = "10.88.0.1";
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace host;
     private NetworkNamespace web1;
     private NetworkNamespace web2;
@@ -31,13 +33,6 @@ final class RealFirewallsKernelTest {
         directory = cluster.lab.directory();
         cluster.traffic.serveTcp(cluster.lab.outside(), 9000, "outside");
         cluster.traffic.serveTcp(host, 9001, "host");
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test

@@ -18,8 +18,7 @@ final class Sctp {
     static Background echoServer(NetworkNamespace namespace, Path log) {
         var server = Background.start(namespace, log, "exec stdbuf -oL " + PROGRAMS + "echo_server 0");
         Traffic.until(
-                "the server has its socket",
-                () -> Lab.shell(namespace, "cat /proc/net/raw").contains(":0084"));
+                "the server has its socket", () -> Lab.procNet(namespace, "raw").contains(":0084"));
         return server;
     }
 

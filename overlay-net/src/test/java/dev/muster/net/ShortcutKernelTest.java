@@ -2,22 +2,24 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.util.List;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Busy connections skip the bridge, and nobody can tell the difference. */
-@Tag("kernel")
+@InLab
 final class ShortcutKernelTest {
     private static final String VIP = "10.0.1.100";
     private static final int EXCHANGES = 200;
 
+    @AutoClose
     private ThreeHosts cluster;
+
     private NetworkNamespace web1;
     private NetworkNamespace web2;
     private NetworkNamespace inner;
@@ -30,19 +32,12 @@ final class ShortcutKernelTest {
         web2 = cluster.web("b", "web2", 12);
         inner = cluster.bystander("a", "inner", 20, "front");
         front = cluster.hidden("a", "net-front");
-        Lab.shell(front, "nft 'table ip watch { chain bridged { type filter hook forward priority 0; counter; }; }'");
-    }
-
-    @AfterEach
-    void nothingRemains() {
-        if (cluster != null) {
-            cluster.close();
-        }
+        Lab.nft(front, "table ip watch { chain bridged { type filter hook forward priority 0; counter; }; }");
     }
 
     private long bridged() {
-        return Long.parseLong(Lab.shell(front, "nft list table ip watch | awk '$1 == \"counter\" { print $3 }'")
-                .strip());
+        return Long.parseLong(
+                Lab.nft(front, "list table ip watch").replaceFirst("(?s).*counter packets (\\d+) .*", "$1"));
     }
 
     /** Uses a connection until hardly any of its packets cross the bridge. Every answer must be the expected one. */
@@ -106,7 +101,7 @@ final class ShortcutKernelTest {
             awaitShortcut(call, "web2 10.0.1.20");
             assertThat(secondsLeft()).isGreaterThan(4 * 24 * 3600);
             call.abort();
-            assertThat(secondsLeft()).isLessThanOrEqualTo(10);
+            Traffic.until("the reset has been seen", () -> secondsLeft() <= 10);
         }
     }
 
@@ -227,7 +222,13 @@ final class ShortcutKernelTest {
     /** The kernel refuses the program, because a filter of another kind has its place. */
     @Test
     void aNetworkWorksWithoutShortcuts() {
-        Lab.shell(front, "tc filter delete block 1; tc filter add block 1 prio 1 protocol ip u32 match u32 0 0");
+        // In one process, so that no periodic repair comes between the two.
+        Lab.shell(front, """
+            tc -batch - <<END
+            filter delete block 1
+            filter add block 1 prio 1 protocol ip u32 match u32 0 0
+            END
+            """);
         cluster.overlays.get("a").check();
 
         var late = cluster.bystander("a", "late", 21, "front");

@@ -164,15 +164,14 @@ final class ThreeHosts implements AutoCloseable {
 
     /** Makes a host drop all packets, with the table "ip off". Returns when the witness has noticed it. */
     void silence(String host, String witness) {
+        // Only a host that has answered can fall silent. A round of probes has at most two answers.
+        long before = Lab.icmpCount(hosts.get(witness), "InEchoReps");
         Traffic.until(
                 "the hosts have answered some probes",
-                () -> Integer.parseInt(
-                                Lab.shell(hosts.get(witness), "nstat -asz IcmpInEchoReps | awk 'NR > 1 { print $2 }'")
-                                        .strip())
-                        > 20);
-        Lab.shell(
+                () -> Lab.icmpCount(hosts.get(witness), "InEchoReps") > before + 4);
+        Lab.nft(
                 hosts.get(host),
-                "nft 'table ip off { chain in { type filter hook prerouting priority -400; policy drop; }; }'");
+                "table ip off { chain in { type filter hook prerouting priority -400; policy drop; }; }");
         Traffic.until(
                 "the host is silent", () -> overlays.get(witness).describe().getSilentHostsCount() > 0);
     }

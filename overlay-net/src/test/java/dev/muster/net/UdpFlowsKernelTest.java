@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
@@ -14,11 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that never change their socket, by the virtual address and through host a, over both versions of IP. */
-@Tag("kernel")
+@InLab
 final class UdpFlowsKernelTest {
     private static final String A = "10.88.0.1";
     private static final String A6 = "2001:db8::1";

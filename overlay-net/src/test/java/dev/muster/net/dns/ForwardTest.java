@@ -2,6 +2,7 @@ package dev.muster.net.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
@@ -14,11 +15,10 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which of several servers' answers is used. */
-@Tag("kernel")
+@InLab
 final class ForwardTest {
     private static final String NAME = "example.known";
 

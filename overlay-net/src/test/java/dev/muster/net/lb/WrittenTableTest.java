@@ -2,13 +2,13 @@ package dev.muster.net.lb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.RulesetGeneration;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("kernel")
+@InLab
 final class WrittenTableTest {
     private static WrittenTable.Fingerprint print(String size, String elements) {
         return WrittenTable.Fingerprint.of("""

@@ -92,6 +92,8 @@ public final class Lab implements AutoCloseable {
                             new PeerEnd(inside, "eth0", HOST_LINK, new Mac(ip))));
                 }
             });
+            // The link-local address is ready at once.
+            Sysctl.writeIfPresent("ipv6/conf/eth0/accept_dad", 0);
             try (var socket = NetlinkSocket.open()) {
                 socket.execute(List.of(
                         Links.up(1),
@@ -205,11 +207,11 @@ public final class Lab implements AutoCloseable {
                 var process = new ProcessBuilder("timeout", "60", "sh", "-ec", script)
                         .redirectErrorStream(true)
                         .start();
-                var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 assertThat(process.onExit().join().exitValue())
-                        .as("%s: %s", script, said)
+                        .as("%s: %s", script, output)
                         .isZero();
-                return said;
+                return output;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -218,11 +220,36 @@ public final class Lab implements AutoCloseable {
 
     /** What nftables holds in a namespace. */
     public static String tables(NetworkNamespace namespace) {
+        return nft(namespace, "list ruleset");
+    }
+
+    /** What {@code nft} does. */
+    public static String nft(NetworkNamespace namespace, String commands) {
+        try (var nftables = namespace.call(Nftables::open)) {
+            return nftables.run(commands);
+        }
+    }
+
+    /** A namespace's file in {@code /proc/net}. */
+    public static String procNet(NetworkNamespace namespace, String file) {
         return namespace.call(() -> {
-            try (var nftables = Nftables.open()) {
-                return nftables.run("list ruleset");
+            try {
+                return Files.readString(Path.of("/proc/thread-self/net", file));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         });
+    }
+
+    /** One of a namespace's ICMP counters, such as {@code InEchos}. */
+    public static long icmpCount(NetworkNamespace namespace, String counter) {
+        var namesAndValues = procNet(namespace, "snmp")
+                .lines()
+                .filter(line -> line.startsWith("Icmp:"))
+                .map(line -> List.of(line.split(" ")))
+                .toList();
+        return Long.parseLong(
+                namesAndValues.getLast().get(namesAndValues.getFirst().indexOf(counter)));
     }
 
     @Override
