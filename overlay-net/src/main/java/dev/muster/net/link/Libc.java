@@ -52,134 +52,73 @@ final class Libc {
     private Libc() {}
 
     static int socket(int domain, int type, int protocol) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            return checked("socket", state, (int) SOCKET.invokeExact(state, domain, type, protocol));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        return checked("socket", (_, state) -> (int) SOCKET.invokeExact(state, domain, type, protocol));
     }
 
     static void setSocketOption(int fd, int level, int option, MemorySegment value) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            checked("setsockopt", state, (int)
-                    SETSOCKOPT.invokeExact(state, fd, level, option, value, (int) value.byteSize()));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        int size = (int) value.byteSize();
+        checked("setsockopt", (_, state) -> (int) SETSOCKOPT.invokeExact(state, fd, level, option, value, size));
     }
 
     static void send(int fd, MemorySegment message) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            checked("send", state, (int) (long) SEND.invokeExact(state, fd, message, message.byteSize(), 0));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        checked("send", (_, state) -> (long) SEND.invokeExact(state, fd, message, message.byteSize(), 0));
     }
 
     /** False if the packet could not be sent. */
     static boolean sendTo(int fd, MemorySegment message, MemorySegment address) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            return (long) SENDTO.invokeExact(
-                            state, fd, message, message.byteSize(), 0, address, (int) address.byteSize())
-                    >= 0;
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        int size = (int) address.byteSize();
+        return call((_, state) -> (long) SENDTO.invokeExact(state, fd, message, message.byteSize(), 0, address, size))
+                >= 0;
     }
 
-    /** Reads from a non-blocking socket. Returns the length of the message, or -1. */
+    /** Receives a message. Returns its length, which fits {@code buffer}, or the negated error number. */
     static int poll(int fd, MemorySegment buffer) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            return (int) (long) RECV.invokeExact(state, fd, buffer, buffer.byteSize(), 0);
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        return call((_, state) -> (long) RECV.invokeExact(state, fd, buffer, buffer.byteSize(), 0));
     }
 
     /** Receives a message and returns its length, which fits {@code buffer}. */
     static int receive(int fd, MemorySegment buffer) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            while (true) {
-                int length = (int) (long) RECV.invokeExact(state, fd, buffer, buffer.byteSize(), 0);
-                if (length >= 0 || (int) ERRNO.get(state, 0L) != Errno.EINTR) {
-                    return checked("recv", state, length);
-                }
+        while (true) {
+            int length = poll(fd, buffer);
+            if (length != -Errno.EINTR) {
+                return checked("recv", length);
             }
-        } catch (Throwable e) {
-            throw rethrown(e);
         }
     }
 
     static int open(String path) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            return checked(
-                    "open " + path, state, (int) OPEN.invokeExact(state, arena.allocateFrom(path), O_CLOEXEC, 0));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        return checked("open " + path, (arena, state) ->
+                (int) OPEN.invokeExact(state, arena.allocateFrom(path), O_CLOEXEC, 0));
     }
 
     static void close(int fd) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            checked("close", state, (int) CLOSE.invokeExact(state, fd));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        checked("close", (_, state) -> (int) CLOSE.invokeExact(state, fd));
     }
 
     /** Moves the calling thread into another network namespace. */
     static void setns(int fd) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            checked("setns", state, (int) SETNS.invokeExact(state, fd, CLONE_NEWNET));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        checked("setns", (_, state) -> (int) SETNS.invokeExact(state, fd, CLONE_NEWNET));
     }
 
     /** Gives the calling thread a network namespace of its own. */
     static void unshare() {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            checked("unshare", state, (int) UNSHARE.invokeExact(state, CLONE_NEWNET));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        checked("unshare", (_, state) -> (int) UNSHARE.invokeExact(state, CLONE_NEWNET));
     }
 
     static void mount(String source, String target, long flags) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            int result = (int) MOUNT.invokeExact(
-                    state,
-                    arena.allocateFrom(source),
-                    arena.allocateFrom(target),
-                    arena.allocateFrom("none"),
-                    flags,
-                    MemorySegment.NULL);
-            checked("mount " + target, state, result);
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        checked("mount " + target, (arena, state) -> (int) MOUNT.invokeExact(
+                state,
+                arena.allocateFrom(source),
+                arena.allocateFrom(target),
+                arena.allocateFrom("none"),
+                flags,
+                MemorySegment.NULL));
     }
 
     /** Detaches what is mounted at {@code target} from the tree immediately. */
     static void unmount(String target) {
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            checked("umount " + target, state, (int)
-                    UMOUNT2.invokeExact(state, arena.allocateFrom(target), MNT_DETACH));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        checked("umount " + target, (arena, state) ->
+                (int) UMOUNT2.invokeExact(state, arena.allocateFrom(target), MNT_DETACH));
     }
 
     /** Runs a command of bpf(2) that returns a descriptor. */
@@ -189,13 +128,8 @@ final class Libc {
             case "aarch64" -> 280;
             default -> throw new KernelException(what, Errno.EOPNOTSUPP, "unknown kind of processor");
         };
-        try (var arena = Arena.ofConfined()) {
-            var state = arena.allocate(CAPTURED);
-            return checked(what, state, (int)
-                    (long) SYSCALL.invokeExact(state, number, (long) command, attributes, attributes.byteSize()));
-        } catch (Throwable e) {
-            throw rethrown(e);
-        }
+        return checked(what, (_, state) ->
+                (long) SYSCALL.invokeExact(state, number, (long) command, attributes, attributes.byteSize()));
     }
 
     static String describe(int errno) {
@@ -208,10 +142,29 @@ final class Libc {
         }
     }
 
-    private static int checked(String call, MemorySegment state, int result) {
+    /** One call of the library, with an arena for its arguments and a segment that receives errno. */
+    private interface Call {
+        long run(Arena arena, MemorySegment state) throws Throwable;
+    }
+
+    /** Returns the result, or the negated error number. */
+    private static int call(Call call) {
+        try (var arena = Arena.ofConfined()) {
+            var state = arena.allocate(CAPTURED);
+            int result = (int) call.run(arena, state);
+            return result < 0 ? -(int) ERRNO.get(state, 0L) : result;
+        } catch (Throwable e) {
+            throw rethrown(e);
+        }
+    }
+
+    private static int checked(String what, Call call) {
+        return checked(what, call(call));
+    }
+
+    private static int checked(String what, int result) {
         if (result < 0) {
-            int errno = (int) ERRNO.get(state, 0L);
-            throw new KernelException(call, errno, describe(errno));
+            throw new KernelException(what, -result, describe(-result));
         }
         return result;
     }
