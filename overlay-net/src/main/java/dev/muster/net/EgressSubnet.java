@@ -4,7 +4,6 @@ import dev.muster.api.Subnet;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NamespacePins;
-import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.InterfaceAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +25,7 @@ public final class EgressSubnet {
      */
     public static String choose(OverlayConfig config, Path memory) {
         var remembered = read(memory);
-        try (var host = config.hostNetns().map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess);
+        try (var host = config.openHost();
                 var links = HostLinks.open(host, config.prefix())) {
             var routes = links.routes();
             var chosen = links.egressSubnet()

@@ -109,21 +109,16 @@ final class ForeignFirewalls implements AutoCloseable {
     private static boolean accept(
             OverlayConfig config, NetworkNamespace host, ForeignChain chain, List<String> matches) {
         var commands = chain.accepting(matches, HostSide.tableName(config.prefix()));
-        return commands.isEmpty()
-                || host.call(() -> {
-                    try (var nftables = Nftables.open()) {
-                        nftables.run(commands);
-                        return true;
-                    } catch (NftablesException e) {
-                        // The caller reports a chain that stays closed, once.
-                        LOG.log(
-                                System.Logger.Level.DEBUG,
-                                "the chain {0} cannot be changed: {1}",
-                                chain.name(),
-                                e.getMessage());
-                        return false;
-                    }
-                });
+        try {
+            if (!commands.isEmpty()) {
+                Nftables.runIn(host, commands);
+            }
+            return true;
+        } catch (NftablesException e) {
+            // The caller reports a chain that stays closed, once.
+            LOG.log(System.Logger.Level.DEBUG, "the chain {0} cannot be changed: {1}", chain.name(), e.getMessage());
+            return false;
+        }
     }
 
     private static boolean mayOpen(OverlayConfig config) {

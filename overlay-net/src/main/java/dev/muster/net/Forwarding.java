@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.ForwardTable.Version;
+import dev.muster.net.lb.WrittenTable;
 import dev.muster.net.link.HostIpv6;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.NetworkNamespace;
@@ -28,7 +29,7 @@ final class Forwarding implements AutoCloseable {
     private final NetworkNamespace host;
     private final HostLinks links;
     private final Set<Version> guarded = EnumSet.noneOf(Version.class);
-    private @Nullable ForwardTable table;
+    private @Nullable WrittenTable<Set<Version>> table;
 
     Forwarding(OverlayConfig config, NetworkNamespace host, HostLinks links) {
         this.config = config;
@@ -46,7 +47,7 @@ final class Forwarding implements AutoCloseable {
         if (routes()) {
             release();
         } else if (!guarded.isEmpty()) {
-            table().apply(guarded);
+            table().apply(Set.copyOf(guarded));
         }
         enable(Version.V4);
         return this;
@@ -87,7 +88,7 @@ final class Forwarding implements AutoCloseable {
                             + " --ip-forward-no-drop",
                     setting(version));
         }
-        table().apply(guarded);
+        table().apply(Set.copyOf(guarded));
     }
 
     /** Switches off what Muster has switched on, unless the bridge of another program may need it by now. */
@@ -114,10 +115,9 @@ final class Forwarding implements AutoCloseable {
         return config.permissions().contains(OverlayConfig.Permission.ROUTING);
     }
 
-    private ForwardTable table() {
+    private WrittenTable<Set<Version>> table() {
         if (table == null) {
-            table = host.call(
-                    () -> new ForwardTable(HostSide.tableName(config.prefix()) + "-forward", links.ingressLink()));
+            table = ForwardTable.open(host, HostSide.tableName(config.prefix()) + "-forward", links.ingressLink());
         }
         return table;
     }

@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import dev.muster.net.lb.EgressTable;
 import dev.muster.net.lb.NftablesException;
+import dev.muster.net.lb.WrittenTable;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.Ipv4;
@@ -16,13 +17,13 @@ final class Hairpins implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Hairpins.class.getName());
 
     private final HostLinks links;
-    private final EgressTable table;
+    private final WrittenTable<Mac> table;
     private Set<Ipv4> open = Set.of();
     private boolean written;
 
     Hairpins(OverlayConfig config, NetworkNamespace host, HostLinks links) {
         this.links = links;
-        this.table = host.call(() -> EgressTable.open(HostSide.tableName(config.prefix()), links.egressPortNames()));
+        this.table = EgressTable.open(host, HostSide.tableName(config.prefix()), links.egressPortNames());
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.lb.HostTable;
+import dev.muster.net.lb.WrittenTable;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.PeerEnd;
@@ -43,7 +44,7 @@ final class HostSide implements AutoCloseable {
 
     private final NetworkNamespace host;
     private final HostLinks links;
-    private final HostTable table;
+    private final WrittenTable<HostTable.State> table;
     private final InterfaceAddress egress;
     private final Ipv4 underlay;
     private final int tunnelPort;
@@ -80,10 +81,10 @@ final class HostSide implements AutoCloseable {
     private volatile Optional<NodeProblem> unserved = Optional.empty();
     private Set<Ipv4> lost = new TreeSet<>();
 
-    private HostSide(OverlayConfig config, NetworkNamespace host, HostLinks links, HostTable table, int mtu) {
+    private HostSide(OverlayConfig config, NetworkNamespace host, HostLinks links, int mtu) {
         this.host = host;
         this.links = links;
-        this.table = table;
+        this.table = HostTable.open(host, tableName(config.prefix()));
         this.egress =
                 EgressPool.gateway(InterfaceAddress.parse(config.egressSubnet()).subnet());
         this.underlay = Ipv4.parse(config.underlayAddress());
@@ -113,15 +114,14 @@ final class HostSide implements AutoCloseable {
         EgressSubnet.check(config, links).ifPresent(PreflightFinding::throwIfFatal);
         OffloadWarning.log(config, links);
         links.ensureEgress(gateway, mtu);
-        var table = host.call(() -> HostTable.open(tableName(config.prefix())));
-        return new HostSide(config, host, links, table, mtu);
+        return new HostSide(config, host, links, mtu);
     }
 
     /** Removes all of the overlay's links and rules from the host's namespace. */
     static void remove(OverlayConfig config, NetworkNamespace host) {
         try (var links = HostLinks.open(host, config.prefix());
                 var forwarding = new Forwarding(config, host, links);
-                var table = host.call(() -> HostTable.open(tableName(config.prefix())));
+                var table = HostTable.open(host, tableName(config.prefix()));
                 var hairpins = new Hairpins(config, host, links)) {
             table.remove();
             hairpins.remove();

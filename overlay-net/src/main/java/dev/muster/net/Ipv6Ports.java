@@ -3,6 +3,7 @@ package dev.muster.net;
 import dev.muster.net.lb.ForwardTable;
 import dev.muster.net.lb.HostTable;
 import dev.muster.net.lb.NftablesException;
+import dev.muster.net.lb.WrittenTable;
 import dev.muster.net.link.HostIpv6;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.KernelException;
@@ -28,7 +29,7 @@ final class Ipv6Ports implements AutoCloseable {
     private final HostIpv6 hostIpv6;
     private final Forwarding forwarding;
     private final PortFlows flows;
-    private @Nullable HostTable table;
+    private @Nullable WrittenTable<HostTable.State> table;
     private @Nullable Wanted wanted;
     private volatile boolean active;
 
@@ -112,8 +113,8 @@ final class Ipv6Ports implements AutoCloseable {
         }
     }
 
-    private HostTable openTable() {
-        return hostIpv6.host().call(() -> HostTable.openIpv6(HostSide.tableName(config.prefix())));
+    private WrittenTable<HostTable.State> openTable() {
+        return HostTable.openIpv6(hostIpv6.host(), HostSide.tableName(config.prefix()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.muster.net;
 import dev.muster.api.DualStack;
 import dev.muster.net.dns.NetworkNames;
 import dev.muster.net.lb.VipTable;
+import dev.muster.net.lb.WrittenTable;
 import dev.muster.net.link.Connections;
 import dev.muster.net.link.Ipv6Router;
 import dev.muster.net.link.NamespacePins;
@@ -35,7 +36,7 @@ final class LocalNetwork implements AutoCloseable {
     private final OverlayBridge bridge;
     private final Ipv4 underlay;
     /** One table for each version of IP; none in the ingress network. */
-    private final List<VipTable> vips = new ArrayList<>();
+    private final List<WrittenTable<VipTable.State>> vips = new ArrayList<>();
 
     private final Optional<Ipv6Router> router;
     /** Addresses that sandboxes of this node hold. */
@@ -66,9 +67,9 @@ final class LocalNetwork implements AutoCloseable {
         this.router = bridge.ipv6Router();
         this.flows = new VipFlows(bridge.namespace());
         if (!tables.ingress()) {
-            vips.add(bridge.namespace().call(VipTable::open));
+            vips.add(VipTable.open(bridge.namespace()));
         }
-        tables.ipv6().ifPresent(ipv6 -> vips.add(bridge.namespace().call(() -> VipTable.openIpv6(ipv6))));
+        tables.ipv6().ifPresent(ipv6 -> vips.add(VipTable.openIpv6(bridge.namespace(), ipv6)));
     }
 
     /** Adopts the network's pinned namespace, or creates it. */
@@ -167,7 +168,7 @@ final class LocalNetwork implements AutoCloseable {
                 .map(task -> InterfaceAddress.parse(task.getAddress()).address())
                 .collect(Collectors.toSet());
         if (!vips.isEmpty() && !abandoned.containsAll(lostTasks)) {
-            bridge.namespace().call(() -> Connections.forgetStreams(lostTasks));
+            bridge.namespace().run(() -> Connections.forgetStreams(lostTasks));
         }
         abandoned = lostTasks;
     }
@@ -284,7 +285,7 @@ final class LocalNetwork implements AutoCloseable {
 
     @Override
     public void close() {
-        vips.forEach(VipTable::close);
+        vips.forEach(WrittenTable::close);
         bridge.close();
     }
 }

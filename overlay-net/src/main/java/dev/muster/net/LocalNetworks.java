@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** All overlay networks that this node takes part in. The overlay calls it under its lock. */
 final class LocalNetworks implements AutoCloseable {
     /** The bytes that VXLAN adds to a packet: outer Ethernet, IPv4, UDP and VXLAN headers (RFC 7348). */
-    private static final int VXLAN_OVERHEAD = 50;
+    static final int VXLAN_OVERHEAD = 50;
 
     private final NamespacePins pins;
     private final OverlayBridge.Underlay underlay;

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -86,7 +87,7 @@ public final class Overlay implements AutoCloseable {
     public static Overlay open(
             OverlayConfig config, InstantSource clock, LongSupplier nanoClock, RandomGenerator random) {
         return translated(() -> {
-            var namespace = config.hostNetns().map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess);
+            var namespace = config.openHost();
             HostSide host;
             try {
                 host = HostSide.open(config, namespace);
@@ -257,8 +258,7 @@ public final class Overlay implements AutoCloseable {
      * @throws OverlayException if a network is not programmed, or a host port is taken
      */
     public Sandbox attach(SandboxSpec spec) {
-        lock.lock();
-        try {
+        return underLock(() -> {
             var present = sandboxes.find(spec.id());
             if (present.isPresent()) {
                 return present.get();
@@ -277,9 +277,7 @@ public final class Overlay implements AutoCloseable {
                     return sandboxes.build(spec);
                 }
             });
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Removes everything of a sandbox; nothing happens if there is none. After a failure it can be called again. */
@@ -300,12 +298,7 @@ public final class Overlay implements AutoCloseable {
 
     /** A sandbox's address on the egress bridge; empty if it has none. */
     public Optional<InterfaceAddress> egressAddress(String id) {
-        lock.lock();
-        try {
-            return sandboxes.egress(id).map(host::egressAddress);
-        } finally {
-            lock.unlock();
-        }
+        return underLock(() -> sandboxes.egress(id).map(host::egressAddress));
     }
 
     private void change(Runnable change) {
@@ -316,9 +309,16 @@ public final class Overlay implements AutoCloseable {
     }
 
     private void locked(Runnable work) {
+        underLock(() -> {
+            work.run();
+            return true;
+        });
+    }
+
+    private <T> T underLock(Supplier<T> work) {
         lock.lock();
         try {
-            work.run();
+            return work.get();
         } finally {
             lock.unlock();
         }
@@ -344,12 +344,7 @@ public final class Overlay implements AutoCloseable {
 
     /** The ids of the present sandboxes. */
     public Set<String> sandboxes() {
-        lock.lock();
-        try {
-            return sandboxes.ids();
-        } finally {
-            lock.unlock();
-        }
+        return underLock(sandboxes::ids);
     }
 
     /** Stops answering DNS; containers keep their networks. */

@@ -1,5 +1,6 @@
 package dev.muster.net;
 
+import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.OverlayBridge;
 import dev.muster.net.plan.Ipv4;
 import java.nio.file.Path;
@@ -76,14 +77,13 @@ public record OverlayConfig(
         }
     }
 
-    public OverlayConfig withVxlanPort(int port) {
-        return new OverlayConfig(
-                runDir, prefix, underlayAddress, port, egressSubnet, resolvConf, hostNetns, permissions);
-    }
-
     public OverlayConfig withEgressSubnet(String subnet) {
         return new OverlayConfig(
                 runDir, prefix, underlayAddress, vxlanPort, subnet, resolvConf, hostNetns, permissions);
+    }
+
+    NetworkNamespace openHost() {
+        return hostNetns.map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess);
     }
 
     OverlayBridge.Underlay underlay() {

@@ -97,7 +97,7 @@ record PortChoice(
     }
 
     /** A port that no process of the host uses. SCTP cannot be probed from Java. */
-    private static Optional<Integer> free(PortProtocol protocol, int port) {
+    static Optional<Integer> free(PortProtocol protocol, int port) {
         var address = new InetSocketAddress((InetAddress) null, port);
         try {
             if (protocol == PortProtocol.PROTOCOL_UDP) {

@@ -113,7 +113,7 @@ final class PortFlows {
         stale |= next.udp.outdates(inForce.udp) || !next.addressed.equals(inForce.addressed);
         if (any && stale) {
             var own = links.addresses(ipv6);
-            host.call(() -> Connections.forgetDatagrams(ipv6, flow -> next.isStale(flow, own)));
+            host.run(() -> Connections.forgetDatagrams(ipv6, flow -> next.isStale(flow, own)));
         }
         stale = false;
         inForce = next;

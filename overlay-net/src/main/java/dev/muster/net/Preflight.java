@@ -1,8 +1,11 @@
 package dev.muster.net;
 
+import static dev.muster.net.LocalNetworks.VXLAN_OVERHEAD;
 import static dev.muster.net.PreflightFinding.Severity.FATAL;
 import static dev.muster.net.PreflightFinding.Severity.WARNING;
 
+import dev.muster.api.DualStack;
+import dev.muster.api.PortProtocol;
 import dev.muster.net.dns.HostResolvers;
 import dev.muster.net.lb.Nftables;
 import dev.muster.net.lb.NftablesProbe;
@@ -13,14 +16,7 @@ import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.Sysctl;
 import dev.muster.net.plan.Ipv4;
-import java.io.IOException;
 import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardProtocolFamily;
-import java.nio.channels.DatagramChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +29,6 @@ import java.util.function.Function;
  * problem.
  */
 final class Preflight {
-    /** The smallest MTU that IPv6, and most of the Internet, requires (RFC 8200). */
-    private static final int MIN_MTU = 1280;
-
-    private static final int VXLAN_OVERHEAD = 50;
     private static final String BRIDGE_SETTINGS = "bridge/bridge-nf-call-iptables";
 
     private final OverlayConfig config;
@@ -64,7 +56,7 @@ final class Preflight {
         }
         links();
         translation();
-        try (var host = config.hostNetns().map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess)) {
+        try (var host = config.openHost()) {
             forwarding(host);
             addresses(host);
             port(host);
@@ -167,7 +159,7 @@ final class Preflight {
                         "address",
                         "No link of this host has the data path address " + config.underlayAddress() + ".",
                         "Choose an address of this host (--data-path-addr).");
-            } else if (mtu.get() - VXLAN_OVERHEAD < MIN_MTU) {
+            } else if (mtu.get() - VXLAN_OVERHEAD < DualStack.SMALLEST_MTU) {
                 warning(
                         "mtu",
                         "The data path's MTU is " + mtu.get() + ": overlay networks have "
@@ -193,7 +185,7 @@ final class Preflight {
     /** Only the check of the data path port. */
     static List<PreflightFinding> ofPort(OverlayConfig config) {
         var preflight = new Preflight(config);
-        try (var host = config.hostNetns().map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess)) {
+        try (var host = config.openHost()) {
             preflight.port(host);
         }
         return List.copyOf(preflight.findings);
@@ -201,34 +193,19 @@ final class Preflight {
 
     /** If this host already has overlay networks, their own devices use the port. */
     private boolean portIsTaken(NetworkNamespace host) {
-        return LocalNetwork.pinned(new NamespacePins(Overlay.pins(config))).isEmpty() && !host.call(this::portIsFree);
-    }
-
-    private boolean portIsFree() {
-        try (var channel = DatagramChannel.open(StandardProtocolFamily.INET)) {
-            channel.bind(new InetSocketAddress((InetAddress) null, config.vxlanPort()));
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return LocalNetwork.pinned(new NamespacePins(Overlay.pins(config))).isEmpty()
+                && host.call(() -> PortChoice.free(PortProtocol.PROTOCOL_UDP, config.vxlanPort()))
+                        .isEmpty();
     }
 
     private void firewall(NetworkNamespace host) {
         findings.addAll(ForeignFirewalls.dropping(config, host));
-        if (host.call(() -> legacyTables().contains("filter"))) {
+        if (host.call(TunnelTracking::legacyTables).contains("filter")) {
             warning(
                     "iptables-legacy",
                     "iptables-legacy has a filter table, whose rules are not visible here.",
                     "Make sure that its FORWARD chain accepts what comes from and goes to " + config.prefix()
                             + "-egress and " + config.prefix() + "-ingress.");
-        }
-    }
-
-    private static String legacyTables() {
-        try {
-            return Files.readString(Path.of("/proc/thread-self/net/ip_tables_names"));
-        } catch (IOException e) {
-            return "";
         }
     }
 

@@ -3,7 +3,6 @@ package dev.muster.net;
 import static dev.muster.net.KernelErrors.translated;
 
 import dev.muster.net.link.NamespacePins;
-import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.tunnel.Tunnels;
 
 /** Removes everything that overlays have created. No overlay may be open. */
@@ -13,7 +12,7 @@ final class Removal {
     /** Removes everything of any overlay with this configuration. Throws {@link OverlayException}. */
     static void all(OverlayConfig config) {
         translated(() -> {
-            try (var host = config.hostNetns().map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess)) {
+            try (var host = config.openHost()) {
                 HostSide.remove(config, host);
             }
             var pins = new NamespacePins(Overlay.pins(config));

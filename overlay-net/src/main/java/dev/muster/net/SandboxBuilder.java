@@ -280,11 +280,7 @@ final class SandboxBuilder {
 
     private void inside(SandboxRecord record, String commands) {
         try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
-            namespace.run(() -> {
-                try (var nftables = Nftables.open()) {
-                    nftables.run(commands);
-                }
-            });
+            Nftables.runIn(namespace, commands);
         }
     }
 

@@ -38,17 +38,17 @@ final class TunnelTracking implements AutoCloseable {
 
     private boolean check(boolean rulesChanged) {
         rules.markSeen();
-        needed = host.call(() -> hasLegacyTables() || (rulesChanged && ForeignChain.anySeesHostPackets()));
+        needed = host.call(() -> !legacyTables().isBlank() || (rulesChanged && ForeignChain.anySeesHostPackets()));
         return needed;
     }
 
-    /** Whether iptables-legacy is in use. nftables does not show its rules. */
-    private static boolean hasLegacyTables() {
+    /** The tables of iptables-legacy in the calling thread's namespace. nftables does not show their rules. */
+    static String legacyTables() {
         try {
-            return !Files.readString(LEGACY_TABLES).isBlank();
+            return Files.readString(LEGACY_TABLES);
         } catch (IOException _) {
             // The file exists only while the kernel has the module.
-            return false;
+            return "";
         }
     }
 

@@ -55,7 +55,7 @@ final class HealingKernelTest {
         accidents.put("a container's port", () -> Lab.delete(front, "p0a00010b"));
         accidents.put("a container's port, down", () -> Lab.down(front, "p0a00010b"));
         accidents.put("a network's entries", () -> Lab.forget(front));
-        accidents.put("a network's rules", () -> Lab.nft(front, "flush ruleset"));
+        accidents.put("a network's rules", () -> Nftables.runIn(front, "flush ruleset"));
         accidents.put("the ingress network's bridge", () -> Lab.delete(ingress, "br0"));
         accidents.put("a container's port on the ingress network", () -> Lab.delete(ingress, "p0a00000b"));
         accidents.put("the ingress network's entries", () -> Lab.forget(ingress));
@@ -68,7 +68,7 @@ final class HealingKernelTest {
         accidents.put("the host's route to the ingress network", () -> Lab.flushRoutes(host, "mu-ingress"));
         accidents.put("the host's route to its containers", () -> Lab.flushRoutes(host, "mu-egress"));
         accidents.put("the host's forwarding", () -> host.run(() -> Sysctl.write("ipv4/ip_forward", 0)));
-        accidents.put(RULES, () -> Lab.nft(host, "flush ruleset"));
+        accidents.put(RULES, () -> Nftables.runIn(host, "flush ruleset"));
         return accidents;
     }
 
@@ -213,7 +213,7 @@ final class HealingKernelTest {
 
     @Test
     void aFlushedFirewallIsNoticedWithinSeconds() {
-        Lab.nft(host, "flush ruleset");
+        Nftables.runIn(host, "flush ruleset");
         Traffic.until("the tables are back", () -> !Lab.tables(host).isEmpty());
         assertThat(ThreeHosts.answers(cluster.client, "10.88.0.1", 80)).hasSize(2);
     }

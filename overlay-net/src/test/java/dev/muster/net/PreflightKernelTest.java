@@ -42,11 +42,15 @@ final class PreflightKernelTest {
     }
 
     private OverlayConfig config(String address, String egress) {
+        return config(address, egress, 4789);
+    }
+
+    private OverlayConfig config(String address, String egress, int port) {
         return new OverlayConfig(
                 lab.directory().resolve("run"),
                 "mu",
                 address,
-                4789,
+                port,
                 egress,
                 lab.directory().resolve("resolv.conf"),
                 Optional.of(lab.path("a")),
@@ -105,7 +109,7 @@ final class PreflightKernelTest {
             assertThat(checks(config(OverlayConfig.ALONE, "172.18.0.0/16"))).containsExactly("WARNING vxlan-port");
             var config = config("10.88.0.1", "172.18.0.0/16");
             assertThatThrownBy(() -> Overlay.requireFreePort(config)).hasMessageContaining("--data-path-port");
-            Overlay.requireFreePort(config.withVxlanPort(4790));
+            Overlay.requireFreePort(config("10.88.0.1", "172.18.0.0/16", 4790));
         }
     }
 

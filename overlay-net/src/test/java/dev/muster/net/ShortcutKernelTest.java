@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
@@ -32,12 +33,12 @@ final class ShortcutKernelTest {
         web2 = cluster.web("b", "web2", 12);
         inner = cluster.bystander("a", "inner", 20, "front");
         front = cluster.hidden("a", "net-front");
-        Lab.nft(front, "table ip watch { chain bridged { type filter hook forward priority 0; counter; }; }");
+        Nftables.runIn(front, "table ip watch { chain bridged { type filter hook forward priority 0; counter; }; }");
     }
 
     private long bridged() {
         return Long.parseLong(
-                Lab.nft(front, "list table ip watch").replaceFirst("(?s).*counter packets (\\d+) .*", "$1"));
+                Nftables.runIn(front, "list table ip watch").replaceFirst("(?s).*counter packets (\\d+) .*", "$1"));
     }
 
     /** Uses a connection until hardly any of its packets cross the bridge. Every answer must be the expected one. */

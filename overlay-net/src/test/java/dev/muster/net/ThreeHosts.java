@@ -2,6 +2,7 @@ package dev.muster.net;
 
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortProtocol;
+import dev.muster.net.lb.Nftables;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.io.IOException;
@@ -169,7 +170,7 @@ final class ThreeHosts implements AutoCloseable {
         Traffic.until(
                 "the hosts have answered some probes",
                 () -> Lab.icmpCount(hosts.get(witness), "InEchoReps") > before + 4);
-        Lab.nft(
+        Nftables.runIn(
                 hosts.get(host),
                 "table ip off { chain in { type filter hook prerouting priority -400; policy drop; }; }");
         Traffic.until(

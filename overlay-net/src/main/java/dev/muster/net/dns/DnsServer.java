@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,10 +188,8 @@ public final class DnsServer implements AutoCloseable {
         if (addresses.size() < 2) {
             return addresses;
         }
-        int first = Math.floorMod(rotation++, addresses.size());
-        var rotated = new ArrayList<Ipv4>(addresses.size());
-        rotated.addAll(addresses.subList(first, addresses.size()));
-        rotated.addAll(addresses.subList(0, first));
+        var rotated = new ArrayList<>(addresses);
+        Collections.rotate(rotated, -Math.floorMod(rotation++, addresses.size()));
         return rotated;
     }
 

@@ -2,7 +2,7 @@ package dev.muster.net.lb;
 
 import static dev.muster.net.lb.SlotsText.line;
 
-import dev.muster.net.link.RulesetGeneration;
+import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.Balance;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
@@ -23,11 +23,9 @@ import java.util.TreeSet;
  * accepts only replies and probes, so containers there can neither reach the host nor route through it. Endpoints that
  * daemons serve to users are closed to containers, on this host and on others, where the packets would arrive with this
  * host's address.
- *
- * <p>Not thread-safe: the overlay calls this class under its lock.
  */
-public final class HostTable implements AutoCloseable {
-    private final WrittenTable<State> table;
+public final class HostTable {
+    private HostTable() {}
 
     /** The target of a host-mode port, or a closed endpoint. */
     public record Target(Ipv4 address, int port) {
@@ -68,42 +66,14 @@ public final class HostTable implements AutoCloseable {
         }
     }
 
-    private HostTable(WrittenTable<State> table) {
-        this.table = table;
+    /** Opens the table with this name in the family ip. */
+    public static WrittenTable<State> open(NetworkNamespace host, String name) {
+        return new WrittenTable<>(host, "ip " + name, new Text(name));
     }
 
-    /**
-     * Opens the table in the host's namespace, which the calling thread must be in.
-     *
-     * @param name the name of the table, in the family ip
-     */
-    public static HostTable open(String name) {
-        return new HostTable(
-                new WrittenTable<>(Nftables.open(), RulesetGeneration.open(), "ip " + name, new Text(name)));
-    }
-
-    /** Likewise opens the table that serves the same ports over IPv6. */
-    public static HostTable openIpv6(String name) {
-        return new HostTable(
-                new WrittenTable<>(Nftables.open(), RulesetGeneration.open(), "ip6 " + name, new Ipv6HostText(name)));
-    }
-
-    /**
-     * Applies the state. It writes only the differences, or the whole table if the current content is unknown or
-     * another program has changed it. Returns true in that case.
-     */
-    public boolean apply(State next) {
-        return table.apply(next);
-    }
-
-    /** Repairs the table if another program has changed it. Returns true in that case. */
-    public boolean check() {
-        return table.check();
-    }
-
-    /** Removes the table; nothing happens if there is none. */
-    public void remove() {
-        table.remove();
+    /** The table that serves the same ports over IPv6. */
+    public static WrittenTable<State> openIpv6(NetworkNamespace host, String name) {
+        return new WrittenTable<>(host, "ip6 " + name, new Ipv6HostText(name));
     }
 
     private record Text(String name) implements WrittenTable.Text<State> {
@@ -229,10 +199,5 @@ public final class HostTable implements AutoCloseable {
         SetText.follow(text, "ip " + name + " peers", before.peers, after.peers, Ipv4::toString);
         SetText.follow(text, "ip " + name + " closed", before.closed, after.closed, Target::text);
         return text + new PortRules(IpVersion.V4, name).changes(before, after);
-    }
-
-    @Override
-    public void close() {
-        table.close();
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.net.lb;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import dev.muster.net.link.NetworkNamespace;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -47,23 +48,26 @@ public final class Nftables implements AutoCloseable {
         if (library == null) {
             throw new NftablesException(LIBRARY_NAME + " cannot be loaded (" + Holder.PROBLEM + "): install nftables");
         }
-        LIBRARY.lock();
-        try {
+        return locked(() -> {
             var context = (MemorySegment) library.open.invokeExact(0);
             if (context.equals(MemorySegment.NULL)) {
                 throw new NftablesException("nftables cannot create a context");
             }
-            var opened = new Nftables(library, context);
             if ((int) library.bufferOutput.invokeExact(context) != 0
                     || (int) library.bufferError.invokeExact(context) != 0) {
                 throw new NftablesException("nftables cannot buffer its output");
             }
-            return opened;
-        } catch (Throwable e) {
-            throw rethrown(e);
-        } finally {
-            LIBRARY.unlock();
-        }
+            return new Nftables(library, context);
+        });
+    }
+
+    /** Like {@link #run}, with a context of its own. */
+    public static String runIn(NetworkNamespace namespace, String commands) {
+        return namespace.call(() -> {
+            try (var nftables = open()) {
+                return nftables.run(commands);
+            }
+        });
     }
 
     /**
@@ -73,50 +77,39 @@ public final class Nftables implements AutoCloseable {
      * @throws NftablesException if one is refused; then none is in force
      */
     public String run(String commands) {
-        LIBRARY.lock();
-        try (var arena = Arena.ofConfined()) {
+        return locked(() -> {
             if (context.equals(MemorySegment.NULL)) {
                 throw new IllegalStateException("nftables context is closed");
             }
-            int result = (int) library.run.invokeExact(context, arena.allocateFrom(commands));
-            var errors = text((MemorySegment) library.errors.invokeExact(context));
-            var output = text((MemorySegment) library.output.invokeExact(context));
-            if (result != 0) {
-                throw new NftablesException("nftables: " + shortened(errors));
+            try (var arena = Arena.ofConfined()) {
+                int result = (int) library.run.invokeExact(context, arena.allocateFrom(commands));
+                var errors = text((MemorySegment) library.errors.invokeExact(context));
+                var output = text((MemorySegment) library.output.invokeExact(context));
+                if (result != 0) {
+                    throw new NftablesException("nftables: " + shortened(errors));
+                }
+                return output;
             }
-            return output;
-        } catch (Throwable e) {
-            throw rethrown(e);
-        } finally {
-            LIBRARY.unlock();
-        }
+        });
     }
 
     /** From now on, listings have each rule's handle. */
     void listHandles() {
-        LIBRARY.lock();
-        try {
+        locked(() -> {
             library.outputFlags.invokeExact(context, OUTPUT_HANDLE);
-        } catch (Throwable e) {
-            throw rethrown(e);
-        } finally {
-            LIBRARY.unlock();
-        }
+            return true;
+        });
     }
 
     @Override
     public void close() {
-        LIBRARY.lock();
-        try {
+        locked(() -> {
             if (!context.equals(MemorySegment.NULL)) {
                 library.close.invokeExact(context);
                 context = MemorySegment.NULL;
             }
-        } catch (Throwable e) {
-            throw rethrown(e);
-        } finally {
-            LIBRARY.unlock();
-        }
+            return true;
+        });
     }
 
     /** The first error and the command that it quotes. The other errors mostly follow from it. */
@@ -135,14 +128,21 @@ public final class Nftables implements AutoCloseable {
                 : pointer.reinterpret(Long.MAX_VALUE).getString(0);
     }
 
-    private static RuntimeException rethrown(Throwable e) {
-        if (e instanceof RuntimeException unchecked) {
-            return unchecked;
+    private interface Calls<T> {
+        T run() throws Throwable;
+    }
+
+    private static <T> T locked(Calls<T> calls) {
+        LIBRARY.lock();
+        try {
+            return calls.run();
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        } finally {
+            LIBRARY.unlock();
         }
-        if (e instanceof Error error) {
-            throw error;
-        }
-        return new IllegalStateException(e);
     }
 
     private record Library(

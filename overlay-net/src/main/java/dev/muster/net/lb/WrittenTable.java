@@ -1,6 +1,8 @@
 package dev.muster.net.lb;
 
+import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.RulesetGeneration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe: the table's owner calls it.
  */
-final class WrittenTable<S> implements AutoCloseable {
+public final class WrittenTable<S> implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(WrittenTable.class.getName());
 
     private final Nftables nftables;
@@ -29,7 +31,9 @@ final class WrittenTable<S> implements AutoCloseable {
         String whole(S state);
 
         /** The commands that lead from one state to another; empty if the whole table has to be rewritten. */
-        Optional<String> changes(S before, S after);
+        default Optional<String> changes(S before, S after) {
+            return Objects.equals(before, after) ? Optional.of("") : Optional.empty();
+        }
     }
 
     /** The fingerprint of a listing, which may be long. */
@@ -51,14 +55,13 @@ final class WrittenTable<S> implements AutoCloseable {
     }
 
     /**
-     * A table whose current content is unknown.
+     * Opens a table whose current content is unknown.
      *
-     * @param nftables closed together with this table, as is {@code rules}; both were opened in the table's namespace
      * @param name with its family
      */
-    WrittenTable(Nftables nftables, RulesetGeneration rules, String name, Text<S> text) {
-        this.nftables = nftables;
-        this.rules = rules;
+    WrittenTable(NetworkNamespace namespace, String name, Text<S> text) {
+        this.nftables = namespace.call(Nftables::open);
+        this.rules = namespace.call(RulesetGeneration::open);
         this.name = name;
         this.text = text;
     }
@@ -67,7 +70,7 @@ final class WrittenTable<S> implements AutoCloseable {
      * Writes the state. Returns true if the table had been changed. If that is unknown, the whole table is rewritten
      * too.
      */
-    boolean apply(S next) {
+    public boolean apply(S next) {
         var present = inForce != null && rules.changed() ? Optional.of(print()) : left;
         boolean stale = inForce == null || !present.equals(left);
         boolean wrong = stale && (inForce == null || left.isPresent() || present.equals(Optional.of(Fingerprint.NONE)));
@@ -102,7 +105,7 @@ final class WrittenTable<S> implements AutoCloseable {
      * Repairs the table if another program has changed it. Returns true in that case. It is very cheap while no rules
      * change.
      */
-    boolean check() {
+    public boolean check() {
         if (wanted == null) {
             return false;
         }
@@ -124,7 +127,7 @@ final class WrittenTable<S> implements AutoCloseable {
     }
 
     /** Removes the table; nothing happens if there is none. */
-    void remove() {
+    public void remove() {
         wanted = null;
         inForce = null;
         nftables.run("table " + name + "\ndelete table " + name + "\n");

@@ -2,11 +2,12 @@
  * Load balancing with nftables: decides which task gets a connection to a virtual address or a published port. Depends
  * on {@code plan}.
  *
- * <p>There are three tables. Each has a class that writes its text and tracks its content:
+ * <p>There are three tables. Each has a class that writes its text:
  * {@link dev.muster.net.lb.VipTable} in an overlay network's hidden namespace, {@link dev.muster.net.lb.HostTable} in
  * the host's (routing mesh, host ports, egress), and {@link dev.muster.net.lb.SandboxTable} in a container's (DNS,
- * replies of the mesh). Changes are written as elements of maps, in one transaction. A whole table is written only when
- * its current content is unknown. {@link dev.muster.net.lb.Nftables} is the only class that calls libnftables.
+ * replies of the mesh). {@link dev.muster.net.lb.WrittenTable} tracks a table's content: it writes changes as elements of
+ * maps, in one transaction, and a whole table only when its current content is unknown.
+ * {@link dev.muster.net.lb.Nftables} is the only class that calls libnftables.
  */
 @NullMarked
 package dev.muster.net.lb;

@@ -1,5 +1,9 @@
 package dev.muster.net.link;
 
+import static dev.muster.net.link.EchoSocket.BUFFER_BYTES;
+import static dev.muster.net.link.EchoSocket.SOL_SOCKET;
+import static dev.muster.net.link.EchoSocket.SO_RCVBUFFORCE;
+import static dev.muster.net.link.EchoSocket.SO_SNDBUFFORCE;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -11,7 +15,6 @@ import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -22,10 +25,7 @@ import java.util.Set;
 public final class ArpProbes implements AutoCloseable {
     private static final int AF_PACKET = 17;
     private static final int SOCK_DGRAM_NONBLOCK_CLOEXEC = 2 | 0x800 | 0x80000;
-    private static final int SOL_SOCKET = 1;
     private static final int SO_ATTACH_FILTER = 26;
-    private static final int SO_SNDBUFFORCE = 32;
-    private static final int SO_RCVBUFFORCE = 33;
     private static final short ETH_P_ARP = 0x0806;
 
     /** Ethernet, IPv4, the lengths of their addresses, and the operation "request". */
@@ -34,11 +34,6 @@ public final class ArpProbes implements AutoCloseable {
     private static final int ARP_BYTES = 28;
     private static final int SENDER_OFFSET = 14;
     private static final int TARGET_OFFSET = 24;
-
-    /** The packets of 10,000 hosts fit. The kernel takes only what it needs. */
-    private static final int BUFFER_BYTES = 8 << 20;
-
-    private static final int MAX_ANSWERS = 50_000;
 
     private final OverlayBridge ingress;
     private final int sender;
@@ -100,14 +95,7 @@ public final class ArpProbes implements AutoCloseable {
 
     /** The addresses that have answered since the last call. */
     public Set<Ipv4> answers() {
-        var replied = new HashSet<Ipv4>();
-        try (var arena = Arena.ofConfined()) {
-            var packet = arena.allocate(ARP_BYTES);
-            for (int i = 0; i < MAX_ANSWERS && Libc.poll(receiver, packet) > 0; i++) {
-                replied.add(Ipv4.of(packet.asSlice(SENDER_OFFSET, 4).toArray(JAVA_BYTE)));
-            }
-        }
-        return replied;
+        return EchoSocket.senders(receiver, SENDER_OFFSET);
     }
 
     @Override

@@ -61,29 +61,27 @@ public final class Connections {
      * Forgets UDP flows in the calling thread's namespace, so that their next packets are translated by the current
      * rules. Otherwise a client that keeps sending from its port keeps its first translation, or the lack of one, for
      * ever. (TCP clients notice by themselves.)
-     *
-     * @return the number of forgotten flows
      */
-    public static int forgetDatagrams(boolean ipv6, Predicate<Flow> stale) {
-        return forget(ipv6 ? NetlinkRequest.Family.INET6 : NetlinkRequest.Family.INET, UDP, stale);
+    public static void forgetDatagrams(boolean ipv6, Predicate<Flow> stale) {
+        forget(ipv6 ? NetlinkRequest.Family.INET6 : NetlinkRequest.Family.INET, UDP, stale);
     }
 
     /**
      * Forgets the TCP connections that were translated to tasks on a lost host. Their clients give up without a last
      * packet, and a new connection from the same port would be sent to the same task for days.
      */
-    public static int forgetStreams(Set<Ipv4> lost) {
-        return forget(
+    public static void forgetStreams(Set<Ipv4> lost) {
+        forget(
                 NetlinkRequest.Family.INET,
                 TCP,
                 flow -> flow.redirected()
                         && lost.contains(Ipv4.of(flow.server.getAddress().getAddress())));
     }
 
-    private static int forget(int family, byte transport, Predicate<Flow> stale) {
+    private static void forget(int family, byte transport, Predicate<Flow> stale) {
         // A list takes about 10 ms even if it is empty: the kernel walks the table of all namespaces.
         if (Sysctl.read("netfilter/nf_conntrack_count").equals(Optional.of("0"))) {
-            return 0;
+            return;
         }
         var request = new NetlinkRequest("list flows", GET, 0)
                 .netfilter()
@@ -118,7 +116,6 @@ public final class Connections {
                 }
             }
             socket.execute(deletions);
-            return deletions.size();
         }
     }
 

@@ -15,17 +15,17 @@ import java.util.Set;
 public final class EchoSocket implements AutoCloseable {
     private static final int SOCK_RAW_NONBLOCK_CLOEXEC = 3 | 0x800 | 0x80000;
     private static final int ICMP = 1;
-    private static final int SOL_SOCKET = 1;
+    static final int SOL_SOCKET = 1;
     private static final int SO_BINDTODEVICE = 25;
-    private static final int SO_SNDBUFFORCE = 32;
-    private static final int SO_RCVBUFFORCE = 33;
+    static final int SO_SNDBUFFORCE = 32;
+    static final int SO_RCVBUFFORCE = 33;
     private static final int SOL_RAW = 255;
     private static final int ICMP_FILTER = 1;
     private static final int ALL_BUT_ECHO_REPLY = ~1;
     private static final int SOURCE_OFFSET = 12;
 
     /** The packets of 10,000 hosts fit. The kernel takes only what it needs. */
-    private static final int BUFFER_BYTES = 8 << 20;
+    static final int BUFFER_BYTES = 8 << 20;
 
     private static final int MAX_ANSWERS = 50_000;
 
@@ -81,11 +81,16 @@ public final class EchoSocket implements AutoCloseable {
 
     /** The addresses that have answered since the last call. */
     public Set<Ipv4> answers() {
+        return senders(fd, SOURCE_OFFSET);
+    }
+
+    /** Reads the packets that wait in a socket, and returns the addresses at this offset. */
+    static Set<Ipv4> senders(int fd, int offset) {
         var replied = new HashSet<Ipv4>();
         try (var arena = Arena.ofConfined()) {
             var packet = arena.allocate(64);
             for (int i = 0; i < MAX_ANSWERS && Libc.poll(fd, packet) > 0; i++) {
-                replied.add(Ipv4.of(packet.asSlice(SOURCE_OFFSET, 4).toArray(JAVA_BYTE)));
+                replied.add(Ipv4.of(packet.asSlice(offset, 4).toArray(JAVA_BYTE)));
             }
         }
         return replied;

@@ -148,18 +148,8 @@ public final class HostLinks implements AutoCloseable {
 
     /** Gives a container its port on the egress bridge. */
     public void plugEgress(Ipv4 address, int mtu, PeerEnd container) {
-        var name = egressPort(address);
-        int bridge = egressBridge;
-        try {
-            socket.execute(Links.veth(name, egressIndex(address), bridge, mtu, container));
-        } catch (KernelException e) {
-            if (e.errno() != Errno.EEXIST && e.errno() != Errno.EBUSY) {
-                throw e;
-            }
-            socket.execute(Links.delete(name));
-            socket.execute(Links.veth(name, egressIndex(address), bridge, mtu, container));
-        }
-        socket.execute(member(address, bridge));
+        Links.createPort(socket, egressPort(address), egressIndex(address), egressBridge, mtu, container);
+        socket.execute(member(address, egressBridge));
     }
 
     /**

@@ -6,9 +6,7 @@ import dev.muster.net.plan.Mac;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,31 +49,26 @@ public final class Ipv6Router {
         var before = inForce == null ? observe() : inForce;
         inForce = null;
         var requests = new ArrayList<NetlinkRequest>();
-        only(
-                        before.own,
-                        wanted.own,
-                        address -> Ipv6Requests.removeAddress(index, ipv6.octets(address), Ipv6Requests.ADDRESS_BITS))
-                .forEach(requests::add);
-        only(before.neighbours, wanted.neighbours, address -> Ipv6Requests.removeNeighbour(index, ipv6.octets(address)))
-                .forEach(requests::add);
-        only(
-                        wanted.own,
-                        before.own,
-                        address -> Ipv6Requests.addressWithoutRoute(
-                                index, ipv6.octets(address), Ipv6Requests.ADDRESS_BITS))
-                .forEach(requests::add);
-        only(
-                        wanted.neighbours,
-                        before.neighbours,
-                        address -> Ipv6Requests.neighbour(index, ipv6.octets(address), new Mac(address)))
-                .forEach(requests::add);
+        int bits = Ipv6Requests.ADDRESS_BITS;
+        for (var address : difference(before.own, wanted.own)) {
+            requests.add(Ipv6Requests.removeAddress(index, ipv6.octets(address), bits));
+        }
+        for (var address : difference(before.neighbours, wanted.neighbours)) {
+            requests.add(Ipv6Requests.removeNeighbour(index, ipv6.octets(address)));
+        }
+        for (var address : difference(wanted.own, before.own)) {
+            requests.add(Ipv6Requests.addressWithoutRoute(index, ipv6.octets(address), bits));
+        }
+        for (var address : difference(wanted.neighbours, before.neighbours)) {
+            requests.add(Ipv6Requests.neighbour(index, ipv6.octets(address), new Mac(address)));
+        }
         socket.execute(requests);
         inForce = wanted;
         return !requests.isEmpty();
     }
 
-    private static Stream<NetlinkRequest> only(Set<Ipv4> in, Set<Ipv4> notIn, Function<Ipv4, NetlinkRequest> request) {
-        return in.stream().filter(address -> !notIn.contains(address)).map(request);
+    private static List<Ipv4> difference(Set<Ipv4> in, Set<Ipv4> notIn) {
+        return in.stream().filter(address -> !notIn.contains(address)).toList();
     }
 
     /** Also restores what a new bridge lacks: IPv6 itself, and the route. */

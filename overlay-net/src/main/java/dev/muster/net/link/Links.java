@@ -156,6 +156,20 @@ final class Links {
                                 .nested(IFLA_INFO_SLAVE_DATA, options::write));
     }
 
+    /** Creates a container's port on a bridge. */
+    static void createPort(NetlinkSocket socket, String name, int index, int bridge, int mtu, PeerEnd container) {
+        try {
+            socket.execute(veth(name, index, bridge, mtu, container));
+        } catch (KernelException e) {
+            if (e.errno() != Errno.EEXIST && e.errno() != Errno.EBUSY) {
+                throw e;
+            }
+            // The namespace of a container that had this address before is still ending.
+            socket.execute(delete(name));
+            socket.execute(veth(name, index, bridge, mtu, container));
+        }
+    }
+
     static NetlinkRequest delete(String name) {
         return new NetlinkRequest("delete link " + name, RTM_DELLINK, 0)
                 .link(UNSPEC, 0, 0, 0)

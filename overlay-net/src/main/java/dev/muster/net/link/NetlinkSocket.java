@@ -144,10 +144,7 @@ public final class NetlinkSocket implements AutoCloseable {
     synchronized NetlinkReply ask(NetlinkRequest request, int fixedLength) {
         try (var arena = Arena.ofConfined()) {
             int own = ++sequence;
-            var bytes = request.encode(own, NetlinkRequest.NLM_F_ACK);
-            var message = arena.allocate(bytes.length, 8);
-            MemorySegment.copy(bytes, 0, message, JAVA_BYTE, 0, bytes.length);
-            send(message);
+            send(arena.allocateFrom(JAVA_BYTE, request.encode(own, NetlinkRequest.NLM_F_ACK)));
             var buffer = arena.allocate(BUFFER_BYTES, 8);
             @Nullable NetlinkReply reply = null;
             while (true) {
@@ -183,10 +180,7 @@ public final class NetlinkSocket implements AutoCloseable {
     private boolean dumped(NetlinkRequest request, Consumer<byte[]> sink) {
         try (var arena = Arena.ofConfined()) {
             int own = ++sequence;
-            var bytes = request.encode(own, NetlinkRequest.NLM_F_DUMP);
-            var message = arena.allocate(bytes.length, 8);
-            MemorySegment.copy(bytes, 0, message, JAVA_BYTE, 0, bytes.length);
-            send(message);
+            send(arena.allocateFrom(JAVA_BYTE, request.encode(own, NetlinkRequest.NLM_F_DUMP)));
             var buffer = arena.allocate(BUFFER_BYTES, 8);
             boolean whole = true;
             while (true) {

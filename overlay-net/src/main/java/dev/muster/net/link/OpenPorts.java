@@ -2,8 +2,6 @@ package dev.muster.net.link;
 
 import dev.muster.api.PortProtocol;
 import dev.muster.net.link.NetlinkRequest.Family;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,20 +46,13 @@ public final class OpenPorts implements AutoCloseable {
             var request = new NetlinkRequest("list sockets", SOCK_DIAG_BY_FAMILY, 0)
                     .sockets(family, tcp ? TCP : UDP, tcp ? LISTENING : UNCONNECTED);
             for (var found : socket.dump(request, INET_DIAG_MSG)) {
-                if (!isLoopback(found.bytesAt(8, family == Family.INET ? 4 : 16))) {
+                if (!Connections.address(found.bytesAt(8, family == Family.INET ? 4 : 16))
+                        .isLoopbackAddress()) {
                     ports.add((found.byteAt(4) << 8) | found.byteAt(5));
                 }
             }
         }
         return Optional.of(ports);
-    }
-
-    private static boolean isLoopback(byte[] address) {
-        try {
-            return InetAddress.getByAddress(address).isLoopbackAddress();
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 
     @Override

@@ -279,16 +279,7 @@ public final class OverlayBridge implements AutoCloseable {
     public void plug(Ipv4 address, PeerEnd container) {
         int index = port(address);
         var name = PORT_PREFIX + address.hex();
-        try {
-            socket.execute(Links.veth(name, index, BRIDGE_INDEX, shape.mtu, container));
-        } catch (KernelException e) {
-            if (e.errno() != Errno.EEXIST && e.errno() != Errno.EBUSY) {
-                throw e;
-            }
-            // The namespace of a container that had this address before is still ending.
-            socket.execute(Links.delete(name));
-            socket.execute(Links.veth(name, index, BRIDGE_INDEX, shape.mtu, container));
-        }
+        Links.createPort(socket, name, index, BRIDGE_INDEX, shape.mtu, container);
         socket.execute(Links.port(name, options(index)));
         shortcuts.hook(socket, index);
         hold(address);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
-import dev.muster.net.link.RulesetGeneration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -45,9 +44,7 @@ final class WrittenTableTest {
     void onlyChangesOfOursAreToldWhateverOthersDoWithTheirs() {
         try (var lab = Lab.open();
                 var others = lab.outside().call(Nftables::open);
-                var table = lab.outside()
-                        .call(() -> new WrittenTable<>(
-                                Nftables.open(), RulesetGeneration.open(), "ip ours", new Addresses()))) {
+                var table = new WrittenTable<>(lab.outside(), "ip ours", new Addresses())) {
             table.apply("10.0.0.1");
             table.apply("10.0.0.2");
             others.run("add table ip theirs");

@@ -220,14 +220,7 @@ public final class Lab implements AutoCloseable {
 
     /** What nftables holds in a namespace. */
     public static String tables(NetworkNamespace namespace) {
-        return nft(namespace, "list ruleset");
-    }
-
-    /** What {@code nft} does. */
-    public static String nft(NetworkNamespace namespace, String commands) {
-        try (var nftables = namespace.call(Nftables::open)) {
-            return nftables.run(commands);
-        }
+        return Nftables.runIn(namespace, "list ruleset");
     }
 
     /** A namespace's file in {@code /proc/net}. */
