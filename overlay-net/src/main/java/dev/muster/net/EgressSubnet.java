@@ -21,10 +21,10 @@ public final class EgressSubnet {
      * one.
      *
      * @param config its own subnet is the result if none is free, and the preflight check then names the conflict
-     * @param memory the file that keeps the choice across reboots
+     * @param file the file that keeps the choice across reboots
      */
-    public static String choose(OverlayConfig config, Path memory) {
-        var remembered = read(memory);
+    public static String choose(OverlayConfig config, Path file) {
+        var remembered = read(file);
         try (var host = config.openHost();
                 var links = HostLinks.open(host, config.prefix())) {
             var routes = links.routes();
@@ -32,7 +32,7 @@ public final class EgressSubnet {
                     .or(() -> remembered.filter(subnet -> hasNamespaces(config) || routes.allows(subnet)))
                     .or(routes::choose);
             if (chosen.isPresent() && !chosen.equals(remembered)) {
-                write(memory, chosen.get());
+                write(file, chosen.get());
             }
             return chosen.map(Subnet::toString).orElse(config.egressSubnet());
         } catch (KernelException e) {
@@ -61,18 +61,18 @@ public final class EgressSubnet {
         return !new NamespacePins(Overlay.pins(config)).names().isEmpty();
     }
 
-    private static Optional<Subnet> read(Path memory) {
+    private static Optional<Subnet> read(Path file) {
         try {
-            return Subnet.parse(Files.readString(memory).strip());
+            return Subnet.parse(Files.readString(file).strip());
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private static void write(Path memory, Subnet subnet) {
+    private static void write(Path file, Subnet subnet) {
         try {
-            Files.createDirectories(memory.getParent());
-            Files.writeString(memory, subnet + "\n");
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, subnet + "\n");
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,

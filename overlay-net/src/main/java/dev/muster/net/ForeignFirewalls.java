@@ -137,7 +137,7 @@ final class ForeignFirewalls implements AutoCloseable {
     }
 
     private static PreflightFinding finding(OverlayConfig config, ForeignChain chain) {
-        var remedy = chain.isFirewalld() ? throughFirewalld(config) : byHand(config, chain);
+        var remedy = chain.isFirewalld() ? firewalldRemedy(config) : manualRemedy(config, chain);
         return new PreflightFinding(
                 WARNING,
                 "firewall",
@@ -148,7 +148,7 @@ final class ForeignFirewalls implements AutoCloseable {
     }
 
     /** One rule for each link: iptables reads a rule with a set of links as "accept everything", and saves it so. */
-    private static String byHand(OverlayConfig config, ForeignChain chain) {
+    private static String manualRemedy(OverlayConfig config, ForeignChain chain) {
         return chain.forwards()
                 ? "Let it accept the packets of Muster's links: for link in " + config.prefix() + "-egress "
                         + config.prefix() + "-ingress; do for way in iifname oifname; do nft insert rule "
@@ -158,7 +158,7 @@ final class ForeignFirewalls implements AutoCloseable {
     }
 
     /** From version 2.2 on, firewalld lets no other program change its chains. */
-    private static String throughFirewalld(OverlayConfig config) {
+    private static String firewalldRemedy(OverlayConfig config) {
         var ports = Stream.concat(Stream.of(config.vxlanPort()), Tunnels.ports(config.vxlanPort()).stream())
                 .map(port -> " --add-port=" + port + "/udp")
                 .collect(Collectors.joining());

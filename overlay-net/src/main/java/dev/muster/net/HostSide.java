@@ -241,7 +241,7 @@ final class HostSide implements AutoCloseable {
             ingress = null;
         }
         var member = wanted.map(found -> found.tables().nodeAddress());
-        var cutOff = ingress == null ? member.flatMap(links::lostBy) : Optional.<Ipv4>empty();
+        var cutOff = ingress == null ? member.flatMap(links::addressCutOffBy) : Optional.<Ipv4>empty();
         var network = wanted.filter(_ -> cutOff.isEmpty());
         if (network.isPresent()) {
             if (ingress != network.get()) {

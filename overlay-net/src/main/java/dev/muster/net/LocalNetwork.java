@@ -48,7 +48,7 @@ final class LocalNetwork implements AutoCloseable {
     private NetworkTables tables;
     private NetworkNames names;
     /** Whether the tables are completely in force. */
-    private boolean whole;
+    private boolean complete;
 
     private Balance<Ipv4> balance = Balance.empty();
     /** Addresses of sandboxes whose port is gone. */
@@ -147,10 +147,10 @@ final class LocalNetwork implements AutoCloseable {
     }
 
     void program(NetworkTables next) {
-        if (whole && next.equals(tables)) {
+        if (complete && next.equals(tables)) {
             return;
         }
-        whole = false;
+        complete = false;
         tasks = addresses(next);
         tables = next;
         forward();
@@ -158,7 +158,7 @@ final class LocalNetwork implements AutoCloseable {
         translate();
         names = NetworkNames.of(tables);
         flows.follow(tables, balance);
-        whole = true;
+        complete = true;
     }
 
     /** Forgets the connections to tasks that managers have given up, if their host does not answer either. */
@@ -191,8 +191,8 @@ final class LocalNetwork implements AutoCloseable {
     }
 
     void plug(Ipv4 address, PeerEnd container) {
-        boolean was = whole;
-        whole = false;
+        boolean was = complete;
+        complete = false;
         bridge.plug(address, container);
         if (inForce != null) {
             inForce.remotes().remove(address);
@@ -203,19 +203,19 @@ final class LocalNetwork implements AutoCloseable {
             forward();
         }
         translate();
-        whole = was;
+        complete = was;
     }
 
     /** Frees the address. The port disappears with the sandbox's namespace, or else the sweep removes it. */
     void unplug(Ipv4 address) {
-        boolean was = whole;
-        whole = false;
+        boolean was = complete;
+        complete = false;
         local.remove(address);
         leftovers.expect();
         bridge.withdraw(address);
         translate();
         forward();
-        whole = was;
+        complete = was;
     }
 
     /**

@@ -64,9 +64,9 @@ public final class Overlay implements AutoCloseable {
         this.hostNamespace = hostNamespace;
         this.host = host;
         var pins = new NamespacePins(pins(config));
-        var place = new Tunnels.Place(
+        var hostEnd = new Tunnels.HostEnd(
                 config.runDir(), config.prefix(), hostNamespace, host.links().socket(), config.underlay(), host.mtu());
-        this.tunnels = new Tunnels(place, pins, clock, random);
+        this.tunnels = new Tunnels(hostEnd, pins, clock, random);
         this.networks = new LocalNetworks(config, pins, host, tunnels);
         this.listeners = new SandboxListeners(pins);
         var resolvers = new HostResolvers(config.resolvConf());

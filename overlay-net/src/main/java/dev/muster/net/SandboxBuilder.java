@@ -43,14 +43,14 @@ final class SandboxBuilder {
     }
 
     /** An attachment with its network. */
-    private record Plug(LocalNetwork network, InterfaceAddress address, int position) {}
+    private record Endpoint(LocalNetwork network, InterfaceAddress address, int position) {}
 
     /** @throws OverlayException if the spec is invalid or names something that does not exist */
     void check(SandboxSpec spec) {
-        for (var plug : plugs(spec)) {
-            if (plug.network.holds(plug.address.address())) {
-                throw OverlayException.temporary("address " + plug.address + " in network "
-                        + plug.network.tables().name() + " is held by another container of this node");
+        for (var endpoint : endpoints(spec)) {
+            if (endpoint.network.holds(endpoint.address.address())) {
+                throw OverlayException.temporary("address " + endpoint.address + " in network "
+                        + endpoint.network.tables().name() + " is held by another container of this node");
             }
         }
         try {
@@ -76,18 +76,18 @@ final class SandboxBuilder {
 
     /** Creates the whole sandbox. If a step fails, nothing remains. */
     ResolverSockets build(SandboxSpec spec, Optional<Ipv4> egress) {
-        var plugs = plugs(spec);
+        var endpoints = endpoints(spec);
         try {
-            return pins.create(PIN_PREFIX + spec.id(), inside -> build(plugs, egress, inside));
+            return pins.create(PIN_PREFIX + spec.id(), inside -> build(endpoints, egress, inside));
         } catch (RuntimeException e) {
-            unplug(plugs, egress);
+            unplug(endpoints, egress);
             throw e;
         }
     }
 
-    private ResolverSockets build(List<Plug> plugs, Optional<Ipv4> egress, NetworkNamespace inside) {
+    private ResolverSockets build(List<Endpoint> endpoints, Optional<Ipv4> egress, NetworkNamespace inside) {
         SandboxLinks.settings();
-        connect(plugs, egress, plugs.size(), inside);
+        connect(endpoints, egress, endpoints.size(), inside);
         var sockets = ResolverSockets.open(0, 0);
         try (var nftables = Nftables.open()) {
             writeTables(
@@ -95,7 +95,7 @@ final class SandboxBuilder {
                     () -> Preflight.probe(Preflight::mesh),
                     sockets.udpPort(),
                     sockets.tcpPort(),
-                    ingress(plugs, egress, true));
+                    ingress(endpoints, egress, true));
         } catch (RuntimeException e) {
             sockets.close();
             throw e;
@@ -130,26 +130,29 @@ final class SandboxBuilder {
      *
      * @param egressPosition the position of the link to the egress bridge, if that link is created
      */
-    private void connect(List<Plug> plugs, Optional<Ipv4> egress, int egressPosition, NetworkNamespace inside) {
+    private void connect(List<Endpoint> endpoints, Optional<Ipv4> egress, int egressPosition, NetworkNamespace inside) {
         var links = new SandboxLinks();
-        for (var plug : plugs) {
-            plug.network.plug(plug.address.address(), end(inside, plug.position, plug.address.address()));
-            links.address(plug.position, plug.address);
+        for (var endpoint : endpoints) {
+            endpoint.network.plug(
+                    endpoint.address.address(), end(inside, endpoint.position, endpoint.address.address()));
+            links.address(endpoint.position, endpoint.address);
             links.otherSubnets(
-                    plug.position, plug.address.address(), plug.network.tables().subnets());
-            var tables = plug.network.tables();
+                    endpoint.position,
+                    endpoint.address.address(),
+                    endpoint.network.tables().subnets());
+            var tables = endpoint.network.tables();
             tables.ipv6()
                     .ifPresent(ipv6 -> links.ipv6(
-                            plug.position,
+                            endpoint.position,
                             ipv6,
-                            plug.address.address(),
+                            endpoint.address.address(),
                             tables.nodeAddress().address()));
             if (tables.ingress()) {
-                SandboxLinks.acceptFromAnywhere(SandboxLinks.name(plug.position));
+                SandboxLinks.acceptFromAnywhere(SandboxLinks.name(endpoint.position));
                 SandboxLinks.inheritMarks();
                 links.markedRoute(
-                        plug.position,
-                        plug.network.tables().nodeAddress().address(),
+                        endpoint.position,
+                        endpoint.network.tables().nodeAddress().address(),
                         SandboxTable.MARK,
                         SandboxTable.MARK_MASK,
                         REPLY_TABLE);
@@ -160,16 +163,16 @@ final class SandboxBuilder {
             links.address(egressPosition, host.egressAddress(address));
             links.defaultRoute(egressPosition, host.gateway());
         });
-        links.carryOut();
+        links.execute();
     }
 
     /**
      * Recreates the links that a sandbox has lost. Returns true if there were any: its tables must then be rewritten.
      */
     boolean repair(SandboxRecord record) {
-        var plugs = plugs(record);
-        var lost = plugs.stream()
-                .filter(plug -> plug.network.lost(plug.address.address()))
+        var endpoints = endpoints(record);
+        var lost = endpoints.stream()
+                .filter(endpoint -> endpoint.network.lost(endpoint.address.address()))
                 .toList();
         var egress = record.egress().filter(host::lost);
         if (lost.isEmpty() && egress.isEmpty()) {
@@ -185,15 +188,15 @@ final class SandboxBuilder {
     SandboxRecord relink(SandboxRecord before, SandboxSpec spec, Set<Ipv4> usedEgress) {
         var egress = egress(spec, usedEgress).map(before.egress()::orElse);
         var after = before.relinked(spec, egress);
-        var old = plugs(before);
-        var plugs = plugs(after);
+        var old = endpoints(before);
+        var endpoints = endpoints(after);
         unplug(old, before.egress());
         try (var namespace = pins.open(PIN_PREFIX + after.spec().id())) {
             namespace.run(() -> {
                 var links = new SandboxLinks();
                 IntStream.range(0, before.links().size()).forEach(links::remove);
-                links.carryOut();
-                connect(plugs, after.egress(), after.egressPosition(), namespace);
+                links.execute();
+                connect(endpoints, after.egress(), after.egressPosition(), namespace);
             });
         }
         return after;
@@ -224,56 +227,57 @@ final class SandboxBuilder {
                 SandboxTable.rewrite(
                         record.dnsUdpPort(),
                         record.dnsTcpPort(),
-                        ingress(plugs(record), record.egress(), record.zones())));
+                        ingress(endpoints(record), record.egress(), record.zones())));
     }
 
     /** Tells a sandbox on the ingress network through which hosts clients come in. */
     void updateEntries(SandboxRecord record) {
-        ingress(plugs(record), record.egress(), record.zones())
+        ingress(endpoints(record), record.egress(), record.zones())
                 .ifPresent(on -> inside(record, SandboxTable.entries(on.entries())));
     }
 
     /** Lets a sandbox answer over IPv6 on the links through which IPv6 clients may come. Idempotent. */
     void answerIpv6(SandboxRecord record) {
-        var plugs = plugs(record);
-        var mesh = plugs.stream()
-                .filter(plug -> plug.network.tables().ingress() && networks.meshHasIpv6())
+        var endpoints = endpoints(record);
+        var mesh = endpoints.stream()
+                .filter(endpoint -> endpoint.network.tables().ingress() && networks.meshHasIpv6())
                 .findFirst();
         var direct = record.egress()
                 .filter(_ -> !record.hostPorts().isEmpty() && host.ipv6().active());
         if (mesh.isEmpty() && direct.isEmpty()) {
             return;
         }
-        mesh.flatMap(_ -> ingress(plugs, record.egress(), true)).ifPresent(on -> inside(record, SandboxTable.ipv6(on)));
+        mesh.flatMap(_ -> ingress(endpoints, record.egress(), true))
+                .ifPresent(on -> inside(record, SandboxTable.ipv6(on)));
         try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
             namespace.run(() -> {
                 var links = new SandboxLinks();
-                mesh.ifPresent(plug -> links.answerIpv6(
-                        plug.position,
-                        plug.address,
-                        plug.network.tables().nodeAddress().address(),
+                mesh.ifPresent(endpoint -> links.answerIpv6(
+                        endpoint.position,
+                        endpoint.address,
+                        endpoint.network.tables().nodeAddress().address(),
                         REPLY_TABLE));
                 direct.ifPresent(address -> links.answerIpv6(
                         record.egressPosition(), host.egressAddress(address), host.gateway(), REPLY_TABLE + 1));
-                links.carryOut();
+                links.execute();
             });
         }
     }
 
     void remove(SandboxRecord record) {
         pins.remove(PIN_PREFIX + record.spec().id());
-        var plugs = new ArrayList<Plug>();
+        var endpoints = new ArrayList<Endpoint>();
         for (var attachment : record.spec().attachments()) {
             networks.get(attachment.getNetworkId())
-                    .ifPresent(network -> plugs.add(
-                            new Plug(network, InterfaceAddress.parse(attachment.getAddress()), plugs.size())));
+                    .ifPresent(network -> endpoints.add(
+                            new Endpoint(network, InterfaceAddress.parse(attachment.getAddress()), endpoints.size())));
         }
-        unplug(plugs, record.egress());
+        unplug(endpoints, record.egress());
     }
 
-    private void unplug(List<Plug> plugs, Optional<Ipv4> egress) {
-        for (var plug : plugs) {
-            plug.network.unplug(plug.address.address());
+    private void unplug(List<Endpoint> endpoints, Optional<Ipv4> egress) {
+        for (var endpoint : endpoints) {
+            endpoint.network.unplug(endpoint.address.address());
         }
         egress.ifPresent(host::unplug);
     }
@@ -284,18 +288,19 @@ final class SandboxBuilder {
         }
     }
 
-    private List<Plug> plugs(SandboxRecord record) {
+    private List<Endpoint> endpoints(SandboxRecord record) {
         var attachments = record.spec().attachments();
-        return plugs(record.spec()).stream()
-                .map(plug -> new Plug(
-                        plug.network,
-                        plug.address,
-                        record.links().indexOf(attachments.get(plug.position).getNetworkId())))
+        return endpoints(record.spec()).stream()
+                .map(endpoint -> new Endpoint(
+                        endpoint.network,
+                        endpoint.address,
+                        record.links()
+                                .indexOf(attachments.get(endpoint.position).getNetworkId())))
                 .toList();
     }
 
-    private List<Plug> plugs(SandboxSpec spec) {
-        var plugs = new ArrayList<Plug>();
+    private List<Endpoint> endpoints(SandboxSpec spec) {
+        var endpoints = new ArrayList<Endpoint>();
         var seen = new HashSet<String>();
         for (var attachment : spec.attachments()) {
             var network = network(spec, attachment);
@@ -303,9 +308,9 @@ final class SandboxBuilder {
                 throw OverlayException.fatal("sandbox " + spec.id() + " is attached to network "
                         + network.tables().name() + " twice");
             }
-            plugs.add(new Plug(network, address(spec, attachment, network.tables()), plugs.size()));
+            endpoints.add(new Endpoint(network, address(spec, attachment, network.tables()), endpoints.size()));
         }
-        return plugs;
+        return endpoints;
     }
 
     private LocalNetwork network(SandboxSpec spec, NetworkAttachment attachment) {
@@ -335,15 +340,16 @@ final class SandboxBuilder {
         return new PeerEnd(inside, SandboxLinks.name(position), SandboxLinks.index(position), new Mac(address));
     }
 
-    private static Optional<SandboxTable.Ingress> ingress(List<Plug> plugs, Optional<Ipv4> egress, boolean zones) {
-        return plugs.stream()
-                .filter(plug -> plug.network.tables().ingress())
+    private static Optional<SandboxTable.Ingress> ingress(
+            List<Endpoint> endpoints, Optional<Ipv4> egress, boolean zones) {
+        return endpoints.stream()
+                .filter(endpoint -> endpoint.network.tables().ingress())
                 .findFirst()
-                .map(plug -> new SandboxTable.Ingress(
-                        SandboxLinks.name(plug.position),
-                        SandboxLinks.name(plugs.size()),
+                .map(endpoint -> new SandboxTable.Ingress(
+                        SandboxLinks.name(endpoint.position),
+                        SandboxLinks.name(endpoints.size()),
                         egress.orElseThrow(),
-                        entries(plug.network.tables()),
+                        entries(endpoint.network.tables()),
                         zones));
     }
 

@@ -148,9 +148,9 @@ record SandboxRecord(
                 .build();
     }
 
-    private static String port(String word, PortConfig port) {
+    private static String port(String keyword, PortConfig port) {
         return line(
-                word,
+                keyword,
                 port.getName(),
                 port.getProtocol().name(),
                 Integer.toString(port.getTargetPort()),
@@ -170,25 +170,25 @@ record SandboxRecord(
                 .build();
     }
 
-    private static String line(String word, String... values) {
-        var line = new StringBuilder(word);
+    private static String line(String keyword, String... values) {
+        var line = new StringBuilder(keyword);
         for (var value : values) {
             line.append(' ').append(URLEncoder.encode(value, StandardCharsets.UTF_8));
         }
         return line.toString();
     }
 
-    private static List<String> single(List<String> lines, String word) {
-        var found = all(lines, word);
+    private static List<String> single(List<String> lines, String keyword) {
+        var found = all(lines, keyword);
         if (found.size() != 1) {
-            throw new IllegalArgumentException("sandbox record has " + found.size() + " lines \"" + word + "\"");
+            throw new IllegalArgumentException("sandbox record has " + found.size() + " lines \"" + keyword + "\"");
         }
         return found.getFirst();
     }
 
-    private static List<List<String>> all(List<String> lines, String word) {
+    private static List<List<String>> all(List<String> lines, String keyword) {
         return lines.stream()
-                .filter(line -> line.equals(word) || line.startsWith(word + " "))
+                .filter(line -> line.equals(keyword) || line.startsWith(keyword + " "))
                 .map(line -> Arrays.stream(line.split(" ", -1))
                         .skip(1)
                         .map(value -> URLDecoder.decode(value, StandardCharsets.UTF_8))

@@ -103,12 +103,12 @@ final class BalanceKernelTest {
     /** The containers have one address each, because usrsctp chooses its source address without regard to routes. */
     @Test
     void sctpAssociationsAreBalancedByVirtualAddress() {
-        var servers = List.of(cluster.bystander("a", "one", 31, "back"), cluster.bystander("b", "other", 32, "back"));
+        var servers = List.of(cluster.standalone("a", "one", 31, "back"), cluster.standalone("b", "other", 32, "back"));
         cluster.tables
                 .service("back", "s2", "signals", "10.0.2.101", List.of())
                 .task("back", "one", "s2", "a", "10.0.2.31/24", true)
                 .task("back", "other", "s2", "b", "10.0.2.32/24", true);
-        var inner = cluster.bystander("b", "inner", 20, "back");
+        var inner = cluster.standalone("b", "inner", 20, "back");
         eachServesOneAssociation(servers, inner, "10.0.2.101", Sctp.ECHO_PORT, "10.0.2.20");
     }
 

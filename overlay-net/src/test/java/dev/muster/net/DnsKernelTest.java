@@ -35,7 +35,7 @@ final class DnsKernelTest {
         cluster.tables.service("back", "s2", "db", "", List.of("store"));
         cluster.tables.task("back", "db1", "s2", "b", "10.0.2.31/24", true);
         cluster.tables.task("back", "db2", "s2", "a", "10.0.2.32/24", true);
-        inner = cluster.bystander("a", "inner", 40, "back");
+        inner = cluster.standalone("a", "inner", 40, "back");
     }
 
     @Test
@@ -67,7 +67,7 @@ final class DnsKernelTest {
 
     @Test
     void namesOfOtherNetworksAreNotSeen() {
-        var outsider = cluster.bystander("a", "outsider", 41, "front");
+        var outsider = cluster.standalone("a", "outsider", 41, "front");
         assertThat(ask(outsider, "db", DnsClient.A).records()).isEmpty();
         assertThat(ask(outsider, "web", DnsClient.A).records()).containsExactly("10.0.1.100");
     }

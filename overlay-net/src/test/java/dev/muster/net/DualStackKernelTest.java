@@ -41,7 +41,7 @@ final class DualStackKernelTest {
                         .setSubnet("10.0.1.0/24"));
         web1 = cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
-        inner = cluster.bystander("a", "inner", 20, "front");
+        inner = cluster.standalone("a", "inner", 20, "front");
     }
 
     @Test
@@ -102,7 +102,7 @@ final class DualStackKernelTest {
     @Test
     void repairsDeletionsAndRestartsWithoutInterruption() {
         var front = cluster.hidden("a", "net-front");
-        var accidents = List.of(
+        var faults = List.of(
                 "ip link delete br0",
                 "ip link set br0 down",
                 "ip link delete vx0",
@@ -113,11 +113,11 @@ final class DualStackKernelTest {
                 "ip -6 neighbour flush dev br0 nud permanent",
                 "nft delete table ip6 muster");
         try (var direct = Traffic.call(inner, "fd00:1::c", 8080)) {
-            for (var accident : accidents) {
-                Lab.shell(front, accident);
+            for (var fault : faults) {
+                Lab.shell(front, fault);
                 cluster.overlays.get("a").check();
-                assertThat(direct.ask()).as(accident).isEqualTo(WEB2);
-                assertThat(ThreeHosts.answers(inner, VIP, 8080)).as(accident).containsExactly(WEB1, WEB2);
+                assertThat(direct.ask()).as(fault).isEqualTo(WEB2);
+                assertThat(ThreeHosts.answers(inner, VIP, 8080)).as(fault).containsExactly(WEB1, WEB2);
             }
         }
         try (var byVip = cluster.callUntil("web2", inner, VIP, 8080)) {

@@ -31,7 +31,7 @@ final class EncryptionKernelTest {
         cluster.tables.change(
                 "back", network -> network.getSpecBuilder().getDriverBuilder().putOptions("encrypted", ""));
         cluster.traffic.serveTcp(cluster.web("b", "web2", 12), 7000, SECRET);
-        client = cluster.bystander("a", "client", 20, "front", "back");
+        client = cluster.standalone("a", "client", 20, "front", "back");
         awaitAnswer();
     }
 

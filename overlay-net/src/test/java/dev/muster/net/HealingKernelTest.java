@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @InLab
 final class HealingKernelTest {
     /**
-     * The last accident: nothing translates addresses until the rules are back, so a late acknowledgement from outside can meet the
+     * The last fault: nothing translates addresses until the rules are back, so a late acknowledgement from outside can meet the
      * host itself, which ends that connection.
      */
     private static final String RULES = "the host's rules";
@@ -39,37 +39,37 @@ final class HealingKernelTest {
         cluster = new ThreeHosts();
         web1 = cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
-        inner = cluster.bystander("a", "inner", 20, "front");
+        inner = cluster.standalone("a", "inner", 20, "front");
         host = cluster.hosts.get("a");
         cluster.traffic.serveTcp(cluster.lab.outside(), 9000, "outside");
     }
 
-    private Map<String, Runnable> accidents() {
+    private Map<String, Runnable> faults() {
         var front = cluster.hidden("a", "net-front");
         var ingress = cluster.hidden("a", "net-ingress");
-        var accidents = new LinkedHashMap<String, Runnable>();
-        accidents.put("a network's bridge", () -> Lab.delete(front, "br0"));
-        accidents.put("a network's bridge, down", () -> Lab.down(front, "br0"));
-        accidents.put("a network's tunnel", () -> Lab.delete(front, "vx0"));
-        accidents.put("a network's tunnel, down", () -> Lab.down(front, "vx0"));
-        accidents.put("a container's port", () -> Lab.delete(front, "p0a00010b"));
-        accidents.put("a container's port, down", () -> Lab.down(front, "p0a00010b"));
-        accidents.put("a network's entries", () -> Lab.forget(front));
-        accidents.put("a network's rules", () -> Nftables.runIn(front, "flush ruleset"));
-        accidents.put("the ingress network's bridge", () -> Lab.delete(ingress, "br0"));
-        accidents.put("a container's port on the ingress network", () -> Lab.delete(ingress, "p0a00000b"));
-        accidents.put("the ingress network's entries", () -> Lab.forget(ingress));
-        accidents.put("the host's port on the ingress network", () -> Lab.delete(host, "mu-ingress"));
-        accidents.put("the host's port on the ingress network, down", () -> Lab.down(host, "mu-ingress"));
-        accidents.put("the egress bridge", () -> Lab.delete(host, "mu-egress"));
-        accidents.put("the egress bridge, down", () -> Lab.down(host, "mu-egress"));
-        accidents.put("a container's port on the egress bridge", () -> Lab.delete(host, "mueac120002"));
-        accidents.put("the host's entries", () -> Lab.forget(host));
-        accidents.put("the host's route to the ingress network", () -> Lab.flushRoutes(host, "mu-ingress"));
-        accidents.put("the host's route to its containers", () -> Lab.flushRoutes(host, "mu-egress"));
-        accidents.put("the host's forwarding", () -> host.run(() -> Sysctl.write("ipv4/ip_forward", 0)));
-        accidents.put(RULES, () -> Nftables.runIn(host, "flush ruleset"));
-        return accidents;
+        var faults = new LinkedHashMap<String, Runnable>();
+        faults.put("a network's bridge", () -> Lab.delete(front, "br0"));
+        faults.put("a network's bridge, down", () -> Lab.down(front, "br0"));
+        faults.put("a network's tunnel", () -> Lab.delete(front, "vx0"));
+        faults.put("a network's tunnel, down", () -> Lab.down(front, "vx0"));
+        faults.put("a container's port", () -> Lab.delete(front, "p0a00010b"));
+        faults.put("a container's port, down", () -> Lab.down(front, "p0a00010b"));
+        faults.put("a network's entries", () -> Lab.forget(front));
+        faults.put("a network's rules", () -> Nftables.runIn(front, "flush ruleset"));
+        faults.put("the ingress network's bridge", () -> Lab.delete(ingress, "br0"));
+        faults.put("a container's port on the ingress network", () -> Lab.delete(ingress, "p0a00000b"));
+        faults.put("the ingress network's entries", () -> Lab.forget(ingress));
+        faults.put("the host's port on the ingress network", () -> Lab.delete(host, "mu-ingress"));
+        faults.put("the host's port on the ingress network, down", () -> Lab.down(host, "mu-ingress"));
+        faults.put("the egress bridge", () -> Lab.delete(host, "mu-egress"));
+        faults.put("the egress bridge, down", () -> Lab.down(host, "mu-egress"));
+        faults.put("a container's port on the egress bridge", () -> Lab.delete(host, "mueac120002"));
+        faults.put("the host's entries", () -> Lab.forget(host));
+        faults.put("the host's route to the ingress network", () -> Lab.flushRoutes(host, "mu-ingress"));
+        faults.put("the host's route to its containers", () -> Lab.flushRoutes(host, "mu-egress"));
+        faults.put("the host's forwarding", () -> host.run(() -> Sysctl.write("ipv4/ip_forward", 0)));
+        faults.put(RULES, () -> Nftables.runIn(host, "flush ruleset"));
+        return faults;
     }
 
     /** All paths to and from a container on host a. */
@@ -95,8 +95,8 @@ final class HealingKernelTest {
     void repairsEachDeletion() {
         try (var kept = Traffic.call(inner, "10.0.1.11", 8080);
                 var published = cluster.callUntil("web1", cluster.client, "10.88.0.1", 80)) {
-            accidents().forEach((what, accident) -> {
-                accident.run();
+            faults().forEach((what, fault) -> {
+                fault.run();
                 cluster.overlays.get("a").check();
                 works(what, kept, published);
             });
@@ -107,9 +107,9 @@ final class HealingKernelTest {
     void aRestartedDaemonRepairsEachDeletion() {
         try (var kept = Traffic.call(inner, "10.0.1.11", 8080);
                 var published = cluster.callUntil("web1", cluster.client, "10.88.0.1", 80)) {
-            accidents().forEach((what, accident) -> {
+            faults().forEach((what, fault) -> {
                 cluster.overlays.get("a").close();
-                accident.run();
+                fault.run();
                 cluster.start("a").program(cluster.tables.of("a"));
                 works(what, kept, published);
             });
@@ -120,7 +120,7 @@ final class HealingKernelTest {
     void aContainerStartsThoughABridgeHasJustBeenDeleted() {
         Lab.delete(host, "mu-egress");
         Lab.delete(cluster.hidden("a", "net-front"), "br0");
-        var late = cluster.bystander("a", "late", 30, "front");
+        var late = cluster.standalone("a", "late", 30, "front");
         assertThat(Traffic.ask(late, "10.0.1.12", 8080)).isEqualTo("web2 10.0.1.30");
         assertThat(Traffic.ask(late, Lab.GATEWAY, 9000)).isEqualTo("outside 10.88.0.1");
     }
@@ -130,7 +130,7 @@ final class HealingKernelTest {
         new NamespacePins(cluster.config("a").runDir().resolve("netns")).remove("box-inner");
         Lab.delete(cluster.hidden("a", "net-front"), "p0a000114");
         Lab.delete(host, "mu-egress");
-        var late = cluster.bystander("a", "late", 30, "front");
+        var late = cluster.standalone("a", "late", 30, "front");
         assertThat(Traffic.ask(late, "10.0.1.12", 8080)).isEqualTo("web2 10.0.1.30");
         assertThat(Traffic.ask(late, Lab.GATEWAY, 9000)).isEqualTo("outside 10.88.0.1");
     }

@@ -40,7 +40,7 @@ final class LifeKernelTest {
 
     @Test
     void aTaskThatStopsServingGetsNoNewConnectionsButKeepsItsOwn() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         var kept = cluster.callUntil("web2", client, "10.0.1.100", 8080);
         var keptByMesh = cluster.callUntil("web2", cluster.client, "10.88.0.3", 80);
         serving("web2", "b", 12, false);
@@ -58,7 +58,7 @@ final class LifeKernelTest {
 
     @Test
     void aServiceWithoutServingTasksRefusesAtOnce() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         serving("web1", "a", 11, false);
         serving("web2", "b", 12, false);
         assertThat(Traffic.ask(client, "10.0.1.100", 8080)).isEqualTo("Connection refused");
@@ -69,7 +69,7 @@ final class LifeKernelTest {
     /** As when a host has lost its power, and nobody knows yet. */
     @Test
     void aClientThatGetsNoAnswerMeetsAnotherTask() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         serving("web2", "b", 12, false);
         serving("silent", "b", 99, true);
         var answers = new ArrayList<String>();
@@ -83,7 +83,7 @@ final class LifeKernelTest {
     /** A task that has just started, or is about to end. */
     @Test
     void aClientThatIsRefusedMeetsAnotherTask() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         serving("web2", "b", 12, false);
         serving("deaf", "b", 13, true);
         cluster.attach(
@@ -103,7 +103,7 @@ final class LifeKernelTest {
 
     @Test
     void aRestartOfTheDaemonDisturbsNothing() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         var kept = cluster.callUntil("web2", client, "10.0.1.100", 8080);
         var keptByMesh = cluster.callUntil("web1", cluster.client, "10.88.0.1", 80);
         assertThat(address(client, "web")).isEqualTo("10.0.1.100");
@@ -184,7 +184,7 @@ final class LifeKernelTest {
     /** A connection that was never answered keeps a namespace for minutes after its container; here an open file does. */
     @Test
     void linksGoThoughSomethingKeepsTheirNamespaceAndNothingElseHappens() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         assertThat(links(client)).isGreaterThan(1);
         cluster.overlays.get("a").detach("client1");
         await(Duration.ofMinutes(2), () -> links(client) == 1);
@@ -198,7 +198,7 @@ final class LifeKernelTest {
 
     @Test
     void changesThatCameWhileTheDaemonWasAwayAreCaughtUp() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         cluster.overlays.get("a").close();
         cluster.overlays.remove("a");
         cluster.tables.without("front", "web2").without("ingress", "web2").without("back", "web2");
@@ -253,7 +253,7 @@ final class LifeKernelTest {
             cluster.overlays.get("a").program(OverlayTables.EMPTY);
             assertThat(Traffic.ask(cluster.client, "10.88.0.1", 80)).isEqualTo("Connection refused");
             cluster.program();
-            var client = cluster.bystander("a", "client" + round, 20 + round, "front");
+            var client = cluster.standalone("a", "client" + round, 20 + round, "front");
             assertThat(Traffic.ask(client, "10.0.1.12", 8080)).isEqualTo("web2 10.0.1." + (20 + round));
             cluster.tables.task("ingress", "web1", "s1", "a", "10.0.0.11/24", false);
             cluster.program();
@@ -310,7 +310,7 @@ final class LifeKernelTest {
 
     @Test
     void destroyingLeavesNothingOnTheHost() {
-        cluster.bystander("a", "client1", 20, "front", "back");
+        cluster.standalone("a", "client1", 20, "front", "back");
         cluster.overlays.remove("a").close();
         Overlay.destroyAll(cluster.config("a"));
         var host = cluster.hosts.get("a");

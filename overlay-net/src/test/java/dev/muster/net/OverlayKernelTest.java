@@ -35,7 +35,7 @@ final class OverlayKernelTest {
 
     @Test
     void aVirtualAddressSpreadsOverAllTasksAndKeepsTheClientsAddress() {
-        var client = cluster.bystander("a", "client1", 20, "front");
+        var client = cluster.standalone("a", "client1", 20, "front");
         var answers = new TreeSet<String>();
         for (int i = 0; i < 4; i++) {
             answers.add(Traffic.ask(client, "10.0.1.100", 8080));

@@ -43,8 +43,8 @@ final class PortsKernelTest {
     @Test
     void internalNetworksHaveNoWayOutAndOthersLeaveByTheHostsAddress() {
         cluster.traffic.serveTcp(cluster.lab.outside(), 9000, "outside");
-        var inner = cluster.bystander("a", "inner", 21, "back");
-        var outer = cluster.bystander("a", "outer", 22, "front");
+        var inner = cluster.standalone("a", "inner", 21, "back");
+        var outer = cluster.standalone("a", "outer", 22, "front");
         assertThat(Traffic.ask(outer, Lab.GATEWAY, 9000)).isEqualTo("outside 10.88.0.1");
         assertThat(Traffic.ask(inner, Lab.GATEWAY, 9000)).isEqualTo("Network is unreachable");
         assertThat(Traffic.ask(web1, Lab.GATEWAY, 9000)).isEqualTo("outside 10.88.0.1");
@@ -60,7 +60,7 @@ final class PortsKernelTest {
 
     @Test
     void containersDoNotReachEachOtherByTheirEgressAddresses() {
-        var one = cluster.bystander("a", "one", 21, "front");
+        var one = cluster.standalone("a", "one", 21, "front");
         cluster.tables.task("front", "two", "", "a", "10.0.1.22/24", true);
         cluster.program();
         var two = cluster.overlays
@@ -114,7 +114,7 @@ final class PortsKernelTest {
     @Test
     void tunnelsAreForTheClustersHostsAlone() {
         var container = cluster.enter(published("caller", 25, List.of()));
-        var remote = cluster.bystander("b", "remote", 26, "front");
+        var remote = cluster.standalone("b", "remote", 26, "front");
         try (var capture = Capture.open(web1)) {
             tunnel(cluster.client, "10.88.0.1", "10.9.9.1");
             tunnel(container, "10.88.0.1", "10.9.9.2");
@@ -189,7 +189,7 @@ final class PortsKernelTest {
         assertThat(ThreeHosts.answers(cluster.hosts.get("c"), "127.0.0.1", 80)).hasSize(2);
         assertThat(ThreeHosts.answers(cluster.hosts.get("c"), "10.88.0.1", 80))
                 .containsExactly("web1 10.88.0.3", "web2 10.88.0.3");
-        var outer = cluster.bystander("a", "outer", 22, "front");
+        var outer = cluster.standalone("a", "outer", 22, "front");
         assertThat(ThreeHosts.answers(outer, "10.88.0.1", 80)).containsExactly("web1 10.0.0.2", "web2 10.0.0.2");
         assertThat(ThreeHosts.answers(web1, "10.88.0.1", 80)).hasSize(2);
     }
@@ -220,8 +220,8 @@ final class PortsKernelTest {
 
     @Test
     void servicesThatPublishAPortDoNotReachEachOthersOtherPorts() {
-        var neighbour = cluster.bystander("a", "neighbour", 21, "ingress");
-        var remote = cluster.bystander("b", "remote", 22, "ingress");
+        var neighbour = cluster.standalone("a", "neighbour", 21, "ingress");
+        var remote = cluster.standalone("b", "remote", 22, "ingress");
         assertThat(Traffic.ask(neighbour, "10.0.0.11", 8080)).isEqualTo("Connect timed out");
         assertThat(Traffic.ask(remote, "10.0.0.11", 8080)).isEqualTo("Connect timed out");
         assertThat(ThreeHosts.answers(remote, "10.88.0.1", 80)).hasSize(2);

@@ -35,7 +35,7 @@ final class ReaddressKernelTest {
                         .setSubnet("10.0.1.0/24"));
         web1 = cluster.web("a", "web1", 11);
         cluster.web("b", "web2", 12);
-        client = cluster.bystander("a", "client", 20, "front");
+        client = cluster.standalone("a", "client", 20, "front");
     }
 
     private void everythingWorks(String nodeAddress) {
@@ -77,7 +77,7 @@ final class ReaddressKernelTest {
     @Test
     void theOldAddressCanGoToAContainerOfAnotherNode() {
         cluster.tables.member("front", "a", "10.0.1.30/24");
-        cluster.traffic.serveTcp(cluster.bystander("b", "heir", 2, "front"), 7000, "heir");
+        cluster.traffic.serveTcp(cluster.standalone("b", "heir", 2, "front"), 7000, "heir");
         assertThat(Traffic.ask(client, "10.0.1.2", 7000)).isEqualTo("heir 10.0.1.20");
     }
 
@@ -88,7 +88,7 @@ final class ReaddressKernelTest {
         cluster.tables.change("front", network -> network.setVni(5000));
         cluster.tables.change("ingress", network -> network.setVni(5001));
         cluster.tables.member("front", "c", "10.0.1.4/24");
-        var late = cluster.bystander("c", "late", 21, "front");
+        var late = cluster.standalone("c", "late", 21, "front");
 
         everythingWorks("10.0.1.2");
         bothAnswer(late, "10.0.1.100", 8080, "10.0.1.21", "10.0.1.21");

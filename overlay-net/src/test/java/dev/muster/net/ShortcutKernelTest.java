@@ -31,7 +31,7 @@ final class ShortcutKernelTest {
         cluster = new ThreeHosts();
         web1 = cluster.web("a", "web1", 11);
         web2 = cluster.web("b", "web2", 12);
-        inner = cluster.bystander("a", "inner", 20, "front");
+        inner = cluster.standalone("a", "inner", 20, "front");
         front = cluster.hidden("a", "net-front");
         Nftables.runIn(front, "table ip watch { chain bridged { type filter hook forward priority 0; counter; }; }");
     }
@@ -153,15 +153,15 @@ final class ShortcutKernelTest {
 
     @Test
     void shortcutsComeBackAndOutliveTheDaemon() {
-        var accidents = List.of(
+        var faults = List.of(
                 "tc qdisc delete dev p0a000114 clsact",
                 "tc filter delete block 1",
                 "tc filter delete block 2",
                 "ip link delete vx0",
                 "ip link delete p0a000114");
         try (var call = cluster.callUntil("web2", inner, VIP, 8080)) {
-            for (var accident : accidents) {
-                Lab.shell(front, accident);
+            for (var fault : faults) {
+                Lab.shell(front, fault);
                 cluster.overlays.get("a").check();
                 awaitShortcut(call, "web2 10.0.1.20");
             }
@@ -179,7 +179,7 @@ final class ShortcutKernelTest {
             awaitShortcut(call, "web2 10.0.1.20");
 
             cluster.permit(OverlayConfig.Permission.SHORTCUTS, false);
-            var late = cluster.bystander("a", "late", 21, "front");
+            var late = cluster.standalone("a", "late", 21, "front");
             cluster.overlays.get("a").check();
 
             for (var network : List.of(front, cluster.hidden("a", "net-ingress"), cluster.hidden("b", "net-back"))) {
@@ -232,7 +232,7 @@ final class ShortcutKernelTest {
             """);
         cluster.overlays.get("a").check();
 
-        var late = cluster.bystander("a", "late", 21, "front");
+        var late = cluster.standalone("a", "late", 21, "front");
 
         assertThat(Lab.shell(front, "tc filter show block 1")).doesNotContain("bpf");
         assertThat(ThreeHosts.answers(late, VIP, 8080)).containsExactly("web1 10.0.1.21", "web2 10.0.1.21");

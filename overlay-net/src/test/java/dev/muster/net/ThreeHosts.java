@@ -145,7 +145,7 @@ final class ThreeHosts implements AutoCloseable {
     }
 
     /** A container of no service on some networks. */
-    NetworkNamespace bystander(String host, String id, int address, String... networks) {
+    NetworkNamespace standalone(String host, String id, int address, String... networks) {
         var attachments = new ArrayList<NetworkAttachment>();
         for (var network : networks) {
             tables.task(network, id, "", host, address(network, address), true);
@@ -163,18 +163,18 @@ final class ThreeHosts implements AutoCloseable {
         return namespace;
     }
 
-    /** Makes a host drop all packets, with the table "ip off". Returns when the witness has noticed it. */
-    void silence(String host, String witness) {
+    /** Makes a host drop all packets, with the table "ip off". Returns when the observer has noticed it. */
+    void silence(String host, String observer) {
         // Only a host that has answered can fall silent. A round of probes has at most two answers.
-        long before = Lab.icmpCount(hosts.get(witness), "InEchoReps");
+        long before = Lab.icmpCount(hosts.get(observer), "InEchoReps");
         Traffic.until(
                 "the hosts have answered some probes",
-                () -> Lab.icmpCount(hosts.get(witness), "InEchoReps") > before + 4);
+                () -> Lab.icmpCount(hosts.get(observer), "InEchoReps") > before + 4);
         Nftables.runIn(
                 hosts.get(host),
                 "table ip off { chain in { type filter hook prerouting priority -400; policy drop; }; }");
         Traffic.until(
-                "the host is silent", () -> overlays.get(witness).describe().getSilentHostsCount() > 0);
+                "the host is silent", () -> overlays.get(observer).describe().getSilentHostsCount() > 0);
     }
 
     /** A connection to one of several servers. */

@@ -38,7 +38,7 @@ final class UdpFlowsKernelTest {
                         .addConfigsBuilder()
                         .setSubnet("10.0.1.0/24"));
         cluster.permit(OverlayConfig.Permission.IPV6_PORTS, true);
-        inner = cluster.bystander("a", "inner", 20, "front");
+        inner = cluster.standalone("a", "inner", 20, "front");
         Map.of(A6, cluster.hosts.get("a"), "2001:db8::9", cluster.client).forEach((address, host) -> {
             Lab.shell(host, "ip address add " + address + "/64 dev eth0 nodad");
             Lab.shell(host, "sysctl -w net.ipv4.icmp_ratelimit=0 net.ipv6.icmp.ratelimit=0");

@@ -89,10 +89,10 @@ final class DnsMessage {
             return Optional.empty();
         }
         if ((flags & OPCODE) != 0) {
-            return Optional.of(broken(id, flags, NOTIMP));
+            return Optional.of(invalid(id, flags, NOTIMP));
         }
         if (questions != 1 || answers != 0 || authorities != 0) {
-            return Optional.of(broken(id, flags, FORMERR));
+            return Optional.of(invalid(id, flags, FORMERR));
         }
         try {
             var name = name(buffer);
@@ -104,7 +104,7 @@ final class DnsMessage {
             var problem = inClass == CLASS_IN ? OptionalInt.empty() : OptionalInt.of(REFUSED);
             return Optional.of(new Query(id, flags, name, type, question, edns, problem));
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            return Optional.of(broken(id, flags, FORMERR));
+            return Optional.of(invalid(id, flags, FORMERR));
         }
     }
 
@@ -127,8 +127,8 @@ final class DnsMessage {
     private static ByteBuffer addresses(
             Query query, List<Ipv4> addresses, int maxBytes, int type, Function<Ipv4, byte[]> octets) {
         int recordBytes = type == TYPE_A ? A_RECORD_BYTES : AAAA_RECORD_BYTES;
-        int room = maxBytes - HEADER - query.questionBytes() - (query.ednsBytes.isPresent() ? OPT_BYTES : 0);
-        int count = Math.min(addresses.size(), Math.max(0, room / recordBytes));
+        int freeBytes = maxBytes - HEADER - query.questionBytes() - (query.ednsBytes.isPresent() ? OPT_BYTES : 0);
+        int count = Math.min(addresses.size(), Math.max(0, freeBytes / recordBytes));
         var buffer = start(query, NOERROR, count, HEADER + query.questionBytes() + count * recordBytes + OPT_BYTES);
         for (var address : addresses.subList(0, count)) {
             var value = octets.apply(address);
@@ -172,15 +172,15 @@ final class DnsMessage {
             return false;
         }
         for (int i = 0; i < query.questionBytes(); i++) {
-            int theirs = message.get(at + HEADER + i);
-            if (Character.toLowerCase(theirs) != Character.toLowerCase(query.question.get(i))) {
+            int received = message.get(at + HEADER + i);
+            if (Character.toLowerCase(received) != Character.toLowerCase(query.question.get(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static Query broken(int id, int flags, int code) {
+    private static Query invalid(int id, int flags, int code) {
         return new Query(id, flags, "", 0, ByteBuffer.allocate(0), OptionalInt.empty(), OptionalInt.of(code));
     }
 

@@ -146,8 +146,8 @@ public final class DnsServer implements AutoCloseable {
             case Resolution.Ipv6(var addresses, var network) ->
                 answer.accept(DnsMessage.ipv6Addresses(query, rotated(addresses), network, bytes));
             case Resolution.Pointer(var name) -> answer.accept(DnsMessage.pointer(query, name));
-            case Resolution.Unknown nobody -> answer.accept(DnsMessage.empty(query, DnsMessage.NXDOMAIN));
-            case Resolution.Elsewhere outside -> forward(listener, query, message, tcp, answer);
+            case Resolution.Unknown _ -> answer.accept(DnsMessage.empty(query, DnsMessage.NXDOMAIN));
+            case Resolution.Elsewhere _ -> forward(listener, query, message, tcp, answer);
         }
     }
 

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Forward {
     /** After this long without an answer the next server is asked too. */
-    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** glibc waits five seconds for an answer, and then asks again. */
-    private static final int TURNS = 5;
+    private static final int MAX_TIMEOUTS = 5;
 
     private static final int PORT = 53;
     private static final int MAX_MESSAGE = 65535;
@@ -38,9 +38,9 @@ final class Forward {
     private final Set<Attempt> attempts = new HashSet<>();
 
     private int asked;
-    private int turns;
+    private int timeouts;
     /** The error answer of a server, which is used if no better answer comes. */
-    private @Nullable ByteBuffer worst;
+    private @Nullable ByteBuffer lastError;
 
     private boolean done;
 
@@ -74,14 +74,14 @@ final class Forward {
 
     /** Asks the first server. */
     void start() {
-        turn();
+        scheduleRetry();
         next();
     }
 
-    private void turn() {
-        loop.after(TURN_NANOS, () -> {
-            if (!done && ++turns < TURNS) {
-                turn();
+    private void scheduleRetry() {
+        loop.after(RETRY_NANOS, () -> {
+            if (!done && ++timeouts < MAX_TIMEOUTS) {
+                scheduleRetry();
                 next();
             } else if (!done) {
                 giveUp();
@@ -109,7 +109,7 @@ final class Forward {
     }
 
     private void giveUp() {
-        finish(worst == null ? DnsMessage.empty(request.query, DnsMessage.SERVFAIL) : worst);
+        finish(lastError == null ? DnsMessage.empty(request.query, DnsMessage.SERVFAIL) : lastError);
     }
 
     private void finish(ByteBuffer response) {
@@ -198,7 +198,7 @@ final class Forward {
             message.putShort(0, (short) request.query.id());
             int code = DnsMessage.code(message);
             if (code == DnsMessage.SERVFAIL || code == DnsMessage.REFUSED || code == DnsMessage.NOTIMP) {
-                worst = message;
+                lastError = message;
                 failed();
             } else {
                 finish(message);

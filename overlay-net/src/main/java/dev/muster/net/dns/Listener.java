@@ -15,13 +15,13 @@ final class Listener {
     /** How many datagrams are read before other sockets get their turn. */
     private static final int MAX_DATAGRAMS = 32;
 
-    private static final int MAX_CONVERSATIONS = 32;
+    private static final int MAX_CONNECTIONS = 32;
 
     private final DnsServer server;
     private final Loop loop;
     private final ResolverSockets sockets;
     private final SandboxView view;
-    private final Set<Conversation> conversations = new HashSet<>();
+    private final Set<TcpConnection> connections = new HashSet<>();
     private final Set<Forward> forwards = new HashSet<>();
 
     Listener(DnsServer server, Loop loop, ResolverSockets sockets, SandboxView view) {
@@ -42,14 +42,14 @@ final class Listener {
     void start() {
         try {
             loop.register(sockets.udp(), SelectionKey.OP_READ, new Datagrams());
-            loop.register(sockets.tcp(), SelectionKey.OP_ACCEPT, new Connections());
+            loop.register(sockets.tcp(), SelectionKey.OP_ACCEPT, new Acceptor());
         } catch (IOException e) {
             LOG.log(System.Logger.Level.ERROR, "a sandbox's resolver does not work: " + view.netns(), e);
         }
     }
 
     void close() {
-        new ArrayList<>(conversations).forEach(Conversation::failed);
+        new ArrayList<>(connections).forEach(TcpConnection::failed);
         server.abandoned(forwards.size());
         forwards.forEach(Forward::abandon);
         forwards.clear();
@@ -82,14 +82,14 @@ final class Listener {
         }
     }
 
-    private final class Connections implements Loop.Ready {
+    private final class Acceptor implements Loop.Ready {
         @Override
         public void ready(SelectionKey key) throws IOException {
             var client = sockets.tcp().accept();
             if (client == null) {
                 return;
             }
-            if (conversations.size() >= MAX_CONVERSATIONS) {
+            if (connections.size() >= MAX_CONNECTIONS) {
                 client.close();
                 return;
             }
@@ -103,13 +103,13 @@ final class Listener {
     }
 
     private void serveClient(SocketChannel client) throws IOException {
-        var self = new Conversation[1];
-        self[0] = new Conversation(
+        var self = new TcpConnection[1];
+        self[0] = new TcpConnection(
                 loop,
                 client,
                 (query, answer) -> server.resolve(this, query, true, answer),
-                () -> conversations.remove(self[0]));
-        conversations.add(self[0]);
+                () -> connections.remove(self[0]));
+        connections.add(self[0]);
         self[0].start();
     }
 }

@@ -67,15 +67,15 @@ sealed interface Resolution {
     /** The answer of the first network that has addresses, or else of one that knows the name. */
     private static Optional<List<Ipv4>> first(
             SandboxView view, Map<String, NetworkNames> names, Function<NetworkNames, Optional<List<Ipv4>>> lookUp) {
-        Optional<List<Ipv4>> nobody = Optional.empty();
+        Optional<List<Ipv4>> withoutAddresses = Optional.empty();
         for (var id : view.networks()) {
             var known = Optional.ofNullable(names.get(id)).flatMap(lookUp);
             if (known.isPresent() && !known.get().isEmpty()) {
                 return known;
             }
-            nobody = nobody.or(() -> known);
+            withoutAddresses = withoutAddresses.or(() -> known);
         }
-        return nobody;
+        return withoutAddresses;
     }
 
     /** All addresses of a name are in one network. */
@@ -90,7 +90,7 @@ sealed interface Resolution {
 
     private static Optional<NetworkNames> networkOf(Ipv4 address, SandboxView view, Map<String, NetworkNames> names) {
         return networks(view, names)
-                .filter(known -> known.subnets().around(address).isPresent())
+                .filter(known -> known.subnets().containing(address).isPresent())
                 .findFirst();
     }
 

@@ -13,15 +13,15 @@ final class SetText {
     private SetText() {}
 
     /** @param set with family and table */
-    static <T> void follow(StringBuilder text, String set, Set<T> before, Set<T> after, Function<T, String> word) {
-        var had = words(before, word);
-        var has = words(after, word);
+    static <T> void follow(StringBuilder text, String set, Set<T> before, Set<T> after, Function<T, String> format) {
+        var had = formatted(before, format);
+        var has = formatted(after, format);
         command(text, "delete element " + set, had, has);
         command(text, "add element " + set, has, had);
     }
 
-    private static <T> SortedSet<String> words(Set<T> elements, Function<T, String> word) {
-        return elements.stream().map(word).collect(Collectors.toCollection(TreeSet::new));
+    private static <T> SortedSet<String> formatted(Set<T> elements, Function<T, String> format) {
+        return elements.stream().map(format).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Writes the command for the elements of {@code all} that are not in {@code others}. */

@@ -23,7 +23,7 @@ public final class WrittenTable<S> implements AutoCloseable {
     private @Nullable S wanted;
     private @Nullable S inForce;
     /** The fingerprint of the table's listing as we left it; empty if it was not listed since the last change. */
-    private Optional<Fingerprint> left = Optional.empty();
+    private Optional<Fingerprint> expected = Optional.empty();
 
     /** Converts a state to nftables commands. */
     interface Text<S> {
@@ -42,14 +42,14 @@ public final class WrittenTable<S> implements AutoCloseable {
          * Matches the parts of a listing that the kernel changes itself: elements with a timeout and, in newer
          * versions, their count.
          */
-        private static final Pattern REMEMBERED =
+        private static final Pattern DYNAMIC_PARTS =
                 Pattern.compile("\\s*elements = \\{[^}]*expires[^}]*\\}|\\s*# count \\d+");
 
         /** The fingerprint of a missing table. */
         static final Fingerprint NONE = of("");
 
         static Fingerprint of(String listing) {
-            var stable = REMEMBERED.matcher(listing).replaceAll("");
+            var stable = DYNAMIC_PARTS.matcher(listing).replaceAll("");
             return new Fingerprint(stable.length(), stable.hashCode());
         }
     }
@@ -71,9 +71,10 @@ public final class WrittenTable<S> implements AutoCloseable {
      * too.
      */
     public boolean apply(S next) {
-        var present = inForce != null && rules.changed() ? Optional.of(print()) : left;
-        boolean stale = inForce == null || !present.equals(left);
-        boolean wrong = stale && (inForce == null || left.isPresent() || present.equals(Optional.of(Fingerprint.NONE)));
+        var present = inForce != null && rules.changed() ? Optional.of(fingerprint()) : expected;
+        boolean stale = inForce == null || !present.equals(expected);
+        boolean wrong =
+                stale && (inForce == null || expected.isPresent() || present.equals(Optional.of(Fingerprint.NONE)));
         var before = stale ? null : inForce;
         wanted = next;
         inForce = null;
@@ -81,7 +82,7 @@ public final class WrittenTable<S> implements AutoCloseable {
         if (changes.isEmpty()) {
             rewrite(next);
         } else if (!changes.get().isEmpty()) {
-            left = Optional.empty();
+            expected = Optional.empty();
             try {
                 nftables.run(changes.get());
             } catch (NftablesException e) {
@@ -98,7 +99,7 @@ public final class WrittenTable<S> implements AutoCloseable {
 
     private void rewrite(S state) {
         nftables.run(text.whole(state));
-        left = Optional.of(print());
+        expected = Optional.of(fingerprint());
     }
 
     /**
@@ -112,13 +113,13 @@ public final class WrittenTable<S> implements AutoCloseable {
         if (inForce == null || rules.changed()) {
             return apply(wanted);
         }
-        if (left.isEmpty()) {
-            left = Optional.of(print());
+        if (expected.isEmpty()) {
+            expected = Optional.of(fingerprint());
         }
         return false;
     }
 
-    private Fingerprint print() {
+    private Fingerprint fingerprint() {
         try {
             return Fingerprint.of(nftables.run("list table " + name));
         } catch (NftablesException e) {

@@ -54,7 +54,7 @@ final class DerivedIpv6Requests {
      * A route for sockets that have a port. A TCP client has none yet when it looks for its route, so a container's own calls over IPv6
      * still fail immediately.
      */
-    static List<NetlinkRequest> wayBack(int index, Ipv4 own, Ipv4 gateway, int table) {
+    static List<NetlinkRequest> replyRoute(int index, Ipv4 own, Ipv4 gateway, int table) {
         var anyPort = ByteBuffer.allocate(4)
                 .order(ByteOrder.nativeOrder())
                 .putShort((short) 1)

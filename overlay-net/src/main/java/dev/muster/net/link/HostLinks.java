@@ -33,7 +33,7 @@ public final class HostLinks implements AutoCloseable {
     private final NetlinkSocket socket;
     private final String prefix;
     /** Ports that an earlier daemon made may have other options. */
-    private boolean portsAreOurs;
+    private boolean portsConfigured;
 
     /** The containers whose ports are not isolated. */
     private Set<Ipv4> hairpins = Set.of();
@@ -205,7 +205,7 @@ public final class HostLinks implements AutoCloseable {
             var port = links.get(egressPort(address));
             if (port == null) {
                 lost.add(address);
-            } else if (!portsAreOurs
+            } else if (!portsConfigured
                     || port.master() != bridge
                     || !port.up()
                     || !known.contains(address)
@@ -219,7 +219,7 @@ public final class HostLinks implements AutoCloseable {
                 socket.execute(member);
             }
         }
-        portsAreOurs = true;
+        portsConfigured = true;
         return lost;
     }
 
@@ -251,7 +251,7 @@ public final class HostLinks implements AutoCloseable {
      * The host's address in one of its own networks that would become unreachable if the host joined the ingress
      * network with this address. Empty if there is none, or if the host is already a member.
      */
-    public Optional<Ipv4> lostBy(InterfaceAddress member) {
+    public Optional<Ipv4> addressCutOffBy(InterfaceAddress member) {
         return index(ingressLink()).isPresent()
                 ? Optional.empty()
                 : Addresses.list(socket).stream()

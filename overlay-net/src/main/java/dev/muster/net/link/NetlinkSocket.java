@@ -182,18 +182,18 @@ public final class NetlinkSocket implements AutoCloseable {
             int own = ++sequence;
             send(arena.allocateFrom(JAVA_BYTE, request.encode(own, NetlinkRequest.NLM_F_DUMP)));
             var buffer = arena.allocate(BUFFER_BYTES, 8);
-            boolean whole = true;
+            boolean consistent = true;
             while (true) {
                 for (var answer : receive(buffer)) {
                     if (answer.sequence != own) {
                         continue;
                     }
-                    whole &= (answer.flags & NLM_F_DUMP_INTR) == 0;
+                    consistent &= (answer.flags & NLM_F_DUMP_INTR) == 0;
                     if (answer.type == NLMSG_DONE) {
                         if (answer.payload.length >= Integer.BYTES && answer.errno() == Errno.ENOENT) {
                             throw answer.failure(request.what());
                         }
-                        return whole;
+                        return consistent;
                     }
                     if (answer.type == NLMSG_ERROR) {
                         throw answer.failure(request.what());
@@ -259,8 +259,8 @@ public final class NetlinkSocket implements AutoCloseable {
             var why = Libc.describe(errno());
             // With NETLINK_CAP_ACK the error is followed by the request's header, then by the kernel's message.
             if ((flags & NLM_F_ACK_TLVS) != 0) {
-                var words = NetlinkReply.attributes(payload, 4 + HEADER).get(NLMSGERR_ATTR_MSG);
-                why = words == null ? why : why + ", " + NetlinkReply.text(words);
+                var message = NetlinkReply.attributes(payload, 4 + HEADER).get(NLMSGERR_ATTR_MSG);
+                why = message == null ? why : why + ", " + NetlinkReply.text(message);
             }
             return new KernelException(what, errno(), why);
         }

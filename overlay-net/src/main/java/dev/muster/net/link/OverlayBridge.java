@@ -43,7 +43,7 @@ public final class OverlayBridge implements AutoCloseable {
     private final NetlinkSocket socket;
     private final Shortcuts shortcuts;
     /** Ports that an earlier daemon made may have other options and programs. */
-    private boolean portsAreOurs;
+    private boolean portsConfigured;
 
     /**
      * The settings of a network on this node. To change them, close the bridge and {@link #adopt} it again.
@@ -151,7 +151,7 @@ public final class OverlayBridge implements AutoCloseable {
             plugIn(requests, TUNNEL_INDEX, TUNNEL, PortOptions.OVERLAY_TUNNEL);
         }
         for (var link : links.tailMap(TUNNEL_INDEX).values()) {
-            if (!link.up() || link.master() != BRIDGE_INDEX || !portsAreOurs) {
+            if (!link.up() || link.master() != BRIDGE_INDEX || !portsConfigured) {
                 plugIn(requests, link.index(), link.name(), options(link.index()));
             }
         }
@@ -165,8 +165,8 @@ public final class OverlayBridge implements AutoCloseable {
         socket.execute(requests);
         var ports = new TreeSet<>(links.tailMap(TUNNEL_INDEX).keySet());
         ports.add(TUNNEL_INDEX);
-        any |= shortcuts.repair(socket, shape, TUNNEL_INDEX, ports, !portsAreOurs);
-        portsAreOurs = true;
+        any |= shortcuts.repair(socket, shape, TUNNEL_INDEX, ports, !portsConfigured);
+        portsConfigured = true;
         return any;
     }
 
@@ -243,8 +243,8 @@ public final class OverlayBridge implements AutoCloseable {
         var seen = new HashSet<>(hosts.keySet());
         seen.addAll(onBridge);
         for (var address : seen) {
-            boolean whole = onBridge.contains(address) && neighbours.contains(address);
-            remotes.put(address, whole ? hosts.getOrDefault(address, new Ipv4(0)) : new Ipv4(0));
+            boolean complete = onBridge.contains(address) && neighbours.contains(address);
+            remotes.put(address, complete ? hosts.getOrDefault(address, new Ipv4(0)) : new Ipv4(0));
         }
         // A neighbour that is behind no port and no host is left over.
         neighbours.removeAll(seen);

@@ -48,7 +48,7 @@ final class Routes {
     }
 
     /** Replaces the default route with one through this link. */
-    static NetlinkRequest everythingBy(int index) {
+    static NetlinkRequest replaceDefaultRoute(int index) {
         return new NetlinkRequest(
                         "route everything by link " + index, RTM_NEWROUTE, NLM_F_CREATE | NetlinkRequest.NLM_F_REPLACE)
                 .route(0, RT_TABLE_MAIN, RTPROT_STATIC, RT_SCOPE_LINK, RTN_UNICAST)

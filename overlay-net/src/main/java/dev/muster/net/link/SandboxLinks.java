@@ -59,7 +59,7 @@ public final class SandboxLinks {
 
     /** Adds routes to the network's other subnets, which are on the same link. */
     public void otherSubnets(int position, Ipv4 address, Subnets subnets) {
-        subnets.beside(address).forEach(subnet -> requests.add(Routes.direct(index(position), subnet, address)));
+        subnets.others(address).forEach(subnet -> requests.add(Routes.direct(index(position), subnet, address)));
     }
 
     /** Gives a link its IPv6 address, and sends the packets for the network's subnet to the node's bridge. */
@@ -93,11 +93,11 @@ public final class SandboxLinks {
     public void answerIpv6(int position, InterfaceAddress address, Ipv4 gateway, int table) {
         if (Ipv6Requests.enable(name(position))) {
             requests.add(DerivedIpv6Requests.address(index(position), address));
-            requests.addAll(DerivedIpv6Requests.wayBack(index(position), address.address(), gateway, table));
+            requests.addAll(DerivedIpv6Requests.replyRoute(index(position), address.address(), gateway, table));
         }
     }
 
-    public void carryOut() {
+    public void execute() {
         try (var socket = NetlinkSocket.open()) {
             socket.execute(requests);
         }

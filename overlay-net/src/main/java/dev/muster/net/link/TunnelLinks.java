@@ -97,13 +97,13 @@ public final class TunnelLinks implements AutoCloseable {
     }
 
     /** Makes this link the one that sends. All links receive. */
-    public void sendBy(String name, Ipv4 ownAddress) {
+    public void sendThrough(String name, Ipv4 ownAddress) {
         var requests = new ArrayList<>(
                 List.of(Links.up(LOOPBACK_INDEX), Addresses.add(LOOPBACK_INDEX, InterfaceAddress.host(ownAddress))));
         for (var link : links()) {
             requests.add(Links.up(link.index()));
             if (link.name().equals(name)) {
-                requests.add(Routes.everythingBy(link.index()));
+                requests.add(Routes.replaceDefaultRoute(link.index()));
             }
         }
         socket.execute(requests);

@@ -10,12 +10,12 @@ public record Subnets(List<Subnet> all) {
         all = List.copyOf(all);
     }
 
-    public Optional<Subnet> around(Ipv4 address) {
+    public Optional<Subnet> containing(Ipv4 address) {
         return all.stream().filter(subnet -> subnet.contains(address.number())).findFirst();
     }
 
     /** The subnets for which an interface with this address needs a route. */
-    public List<Subnet> beside(Ipv4 address) {
+    public List<Subnet> others(Ipv4 address) {
         return all.stream().filter(subnet -> !subnet.contains(address.number())).toList();
     }
 

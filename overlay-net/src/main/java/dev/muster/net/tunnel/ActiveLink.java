@@ -8,9 +8,9 @@ import java.time.Instant;
  * gets a new key in the middle of its idle period, when no node sends through it, even if that node's clock is some
  * hours wrong. Pure.
  *
- * @param number counts shifts since 1970
+ * @param number counts periods since 1970
  */
-record ActiveLink(long number, boolean inTheMiddle) {
+record ActiveLink(long number, boolean mayRenewKey) {
     static final int LINKS = 2;
 
     private static final Duration LENGTH = Duration.ofHours(12);

@@ -24,7 +24,7 @@ final class LinkKey {
     private final Path file;
     private byte[] used = new byte[BYTES];
     private byte[] newest = new byte[BYTES];
-    private long madeInShift;
+    private long createdInPeriod;
     private ByteString announced = ByteString.EMPTY;
 
     private LinkKey(Path file) {
@@ -37,11 +37,11 @@ final class LinkKey {
         try {
             var saved = ByteBuffer.wrap(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
             if (saved.remaining() == 2 * BYTES + Long.BYTES) {
-                key.madeInShift = saved.get(key.used).get(key.newest).getLong();
+                key.createdInPeriod = saved.get(key.used).get(key.newest).getLong();
                 key.announce();
             } else {
                 var first = generate(random);
-                key.keep(first, first, now.number());
+                key.save(first, first, now.number());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
@@ -59,17 +59,17 @@ final class LinkKey {
         return Base64.getEncoder().encodeToString(used);
     }
 
-    /** Announces a new key, once per shift. */
+    /** Announces a new key, once per period. */
     void renew(ActiveLink now, RandomGenerator random) {
-        if (madeInShift != now.number() && Arrays.equals(used, newest)) {
-            keep(used, generate(random), now.number());
+        if (createdInPeriod != now.number() && Arrays.equals(used, newest)) {
+            save(used, generate(random), now.number());
         }
     }
 
     /** Notes that the managers have passed this public key on to the other nodes. */
-    void passedOn(ByteString key) {
+    void distributed(ByteString key) {
         if (key.equals(announced) && !Arrays.equals(used, newest)) {
-            keep(newest, newest, madeInShift);
+            save(newest, newest, createdInPeriod);
         }
     }
 
@@ -79,7 +79,7 @@ final class LinkKey {
         return key;
     }
 
-    private void keep(byte[] toUse, byte[] toAnnounce, long shift) {
+    private void save(byte[] toUse, byte[] toAnnounce, long period) {
         var fresh = file.resolveSibling(file.getFileName() + "~");
         try {
             Files.deleteIfExists(fresh);
@@ -89,7 +89,7 @@ final class LinkKey {
                     ByteBuffer.allocate(2 * BYTES + Long.BYTES)
                             .put(toUse)
                             .put(toAnnounce)
-                            .putLong(shift)
+                            .putLong(period)
                             .array());
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -97,7 +97,7 @@ final class LinkKey {
         }
         used = toUse;
         newest = toAnnounce;
-        madeInShift = shift;
+        createdInPeriod = period;
         announce();
     }
 

@@ -34,7 +34,7 @@ public final class Tunnels implements AutoCloseable {
     /** The two ports after VXLAN's own belong to VXLAN-GPE and RoCE, which network cards treat specially. */
     private static final int PORT_DISTANCE = 3;
 
-    private final Place place;
+    private final HostEnd hostEnd;
     private final NamespacePins pins;
     private final InstantSource clock;
     private final RandomGenerator random;
@@ -54,7 +54,7 @@ public final class Tunnels implements AutoCloseable {
      * @param socket a socket in the host's namespace
      * @param mtu the MTU of the data path
      */
-    public record Place(
+    public record HostEnd(
             Path runDir,
             String prefix,
             NetworkNamespace host,
@@ -63,8 +63,8 @@ public final class Tunnels implements AutoCloseable {
             int mtu) {}
 
     /** @param random for keys: must not be guessable */
-    public Tunnels(Place place, NamespacePins pins, InstantSource clock, RandomGenerator random) {
-        this.place = place;
+    public Tunnels(HostEnd hostEnd, NamespacePins pins, InstantSource clock, RandomGenerator random) {
+        this.hostEnd = hostEnd;
         this.pins = pins;
         this.clock = clock;
         this.random = random;
@@ -73,8 +73,8 @@ public final class Tunnels implements AutoCloseable {
     /** Reads or makes the keys: other nodes need them as soon as there is an encrypted network. */
     public void start() {
         for (int link = 0; link < ActiveLink.LINKS; link++) {
-            keys.add(LinkKey.open(keyFile(place.runDir, link), ActiveLink.at(clock.instant()), random));
-            names.add(place.prefix + "w" + link + place.underlay.address().hex());
+            keys.add(LinkKey.open(keyFile(hostEnd.runDir, link), ActiveLink.at(clock.instant()), random));
+            names.add(hostEnd.prefix + "w" + link + hostEnd.underlay.address().hex());
         }
         announce();
     }
@@ -129,15 +129,15 @@ public final class Tunnels implements AutoCloseable {
         announce();
     }
 
-    /** Makes missing links, follows the shifts, and puts keys and peers into force. True if a link was missing. */
+    /** Makes missing links, follows the periods, and puts keys and peers into force. True if a link was missing. */
     public boolean repair() {
         var open = links;
         if (open == null) {
             return false;
         }
-        var shift = ActiveLink.at(clock.instant());
-        if (shift.inTheMiddle()) {
-            keys.get(shift.idle()).renew(shift, random);
+        var period = ActiveLink.at(clock.instant());
+        if (period.mayRenewKey()) {
+            keys.get(period.idle()).renew(period, random);
         }
         var missing = open.keepOnly(names);
         missing.forEach(configured::remove);
@@ -151,21 +151,21 @@ public final class Tunnels implements AutoCloseable {
             }
             configured.put(name, settings);
         }
-        open.sendBy(names.get(shift.sending()), place.underlay.address());
+        open.sendThrough(names.get(period.sending()), hostEnd.underlay.address());
         announce();
         return !missing.isEmpty();
     }
 
     private void create(TunnelLinks target, String name, String settings) {
-        if (!TunnelLinks.createInKernel(place.socket, name)) {
-            WireGuard.startProcess(place.host, name);
+        if (!TunnelLinks.createInKernel(hostEnd.socket, name)) {
+            WireGuard.startProcess(hostEnd.host, name);
             // The process sets an MTU of its own while it starts. It has done so when it accepts settings.
-            WireGuard.configure(place.host, name, settings);
+            WireGuard.configure(hostEnd.host, name, settings);
         }
-        TunnelLinks.resize(place.socket, name, place.mtu - OVERHEAD);
+        TunnelLinks.resize(hostEnd.socket, name, hostEnd.mtu - OVERHEAD);
         // This must precede the move: wireguard-go looks for its link on the host to learn the new MTU.
-        WireGuard.configure(place.host, name, settings);
-        target.take(place.socket, name);
+        WireGuard.configure(hostEnd.host, name, settings);
+        target.take(hostEnd.socket, name);
     }
 
     private String settings(int link) {
@@ -176,15 +176,15 @@ public final class Tunnels implements AutoCloseable {
                 if (key.getLink() != link || key.getPublicKey().size() != LinkKey.BYTES) {
                     continue;
                 }
-                if (host.equals(place.underlay.address())) {
-                    keys.get(link).passedOn(key.getPublicKey());
+                if (host.equals(hostEnd.underlay.address())) {
+                    keys.get(link).distributed(key.getPublicKey());
                 } else if (!peer.getDown() || !others.containsKey(host)) {
                     others.put(host, key.getPublicKey());
                 }
             }
         }
         return WireGuard.settings(
-                keys.get(link).secret(), ports(place.underlay.port()).get(link), others);
+                keys.get(link).secret(), ports(hostEnd.underlay.port()).get(link), others);
     }
 
     private void announce() {

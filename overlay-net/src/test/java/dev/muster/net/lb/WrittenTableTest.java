@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 @InLab
 final class WrittenTableTest {
-    private static WrittenTable.Fingerprint print(String size, String elements) {
+    private static WrittenTable.Fingerprint fingerprint(String size, String elements) {
         return WrittenTable.Fingerprint.of("""
             table ip muster {
             	set repeated {
@@ -41,7 +41,7 @@ final class WrittenTableTest {
 
     /** Otherwise a busy host would warn of changes that nobody made. */
     @Test
-    void onlyChangesOfOursAreToldWhateverOthersDoWithTheirs() {
+    void reportsChangesOfOurTableOnly() {
         try (var lab = Lab.open();
                 var others = lab.outside().call(Nftables::open);
                 var table = new WrittenTable<>(lab.outside(), "ip ours", new Addresses())) {
@@ -63,11 +63,12 @@ final class WrittenTableTest {
 
     @Test
     void theKernelsDynamicEntriesAreNoForeignChange() {
-        var empty = print("", "");
-        assertThat(print("", "\n\t\telements = { 10.0.1.20 . 80 . 4242 expires 2s816ms }"))
+        var empty = fingerprint("", "");
+        assertThat(fingerprint("", "\n\t\telements = { 10.0.1.20 . 80 . 4242 expires 2s816ms }"))
                 .isEqualTo(empty);
-        assertThat(print("\t# count 1", "\n\t\telements = { 10.0.1.20 . 80 . 4242 expires 2s816ms }"))
+        assertThat(fingerprint("\t# count 1", "\n\t\telements = { 10.0.1.20 . 80 . 4242 expires 2s816ms }"))
                 .isEqualTo(empty);
-        assertThat(print("", "\n\t\telements = { 10.0.1.20 . 80 . 4242 }")).isNotEqualTo(empty);
+        assertThat(fingerprint("", "\n\t\telements = { 10.0.1.20 . 80 . 4242 }"))
+                .isNotEqualTo(empty);
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A container's TCP connection to its resolver. Queries are handled one at a time, each preceded by its length (RFC
  * 7766). Runs on the loop's thread.
  */
-final class Conversation implements Loop.Ready {
+final class TcpConnection implements Loop.Ready {
     /** An idle connection is closed. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -30,7 +30,7 @@ final class Conversation implements Loop.Ready {
     private boolean closed;
 
     /** @param resolver gets a query and a callback for the answer; it may drop the query */
-    Conversation(
+    TcpConnection(
             Loop loop, SocketChannel channel, BiConsumer<ByteBuffer, Consumer<ByteBuffer>> resolver, Runnable onClose) {
         this.loop = loop;
         this.channel = channel;
