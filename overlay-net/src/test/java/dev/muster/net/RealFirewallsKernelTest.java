@@ -7,6 +7,7 @@ import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,9 +85,11 @@ final class RealFirewallsKernelTest {
         try {
             Traffic.until("firewalld runs", () -> {
                 assertThat(firewalld.process().isAlive()).as(firewalld.output()).isTrue();
-                return Lab.shell(host, bus() + "firewall-cmd --state || true")
-                        .strip()
-                        .equals("running");
+                // firewall-cmd is slow to start, and would take the processor from firewalld.
+                return Lab.tables(host).contains("firewalld")
+                        && Lab.shell(host, bus() + "firewall-cmd --state || true")
+                                .strip()
+                                .equals("running");
             });
             return firewalld;
         } catch (AssertionError e) {
@@ -128,8 +131,11 @@ final class RealFirewallsKernelTest {
                         .allMatch(overlay -> overlay.describe().getSilentHostsCount() == 0));
         assertThat(Traffic.ask(web2, "10.0.1.11", 8080)).isEqualTo("web1 10.0.1.12");
         assertThat(Traffic.ask(web1, Lab.GATEWAY, 9000)).isEqualTo("outside " + HOST);
-        assertThat(ThreeHosts.answers(cluster.client, HOST, 80))
-                .containsExactly("web1 " + ThreeHosts.CLIENT, "web2 " + ThreeHosts.CLIENT);
+        // A host's tasks are back in the tables a moment after it has stopped being silent.
+        var both = Set.of("web1 " + ThreeHosts.CLIENT, "web2 " + ThreeHosts.CLIENT);
+        Traffic.until(
+                "both tasks answer",
+                () -> ThreeHosts.answers(cluster.client, HOST, 80).equals(both));
         assertThat(Traffic.askUdp(cluster.client, HOST, 53)).endsWith(ThreeHosts.CLIENT);
     }
 }
