@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The network "front" with IPv6: 10.0.1.11 is fd00:1::b, and the virtual address is fd00:1::64. */
 @InLab
@@ -142,6 +143,7 @@ final class DualStackKernelTest {
     }
 
     @Test
+    @ResourceLock(ThreeHosts.WIREGUARD)
     void anEncryptedNetworkCarriesIpv6InItsTunnels() {
         cluster.tables
                 .network("secret", 4100, false, false)

@@ -13,9 +13,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** An encrypted network on two hosts, with the real WireGuard, and a capture of the wire between them. */
 @InLab
+@ResourceLock(ThreeHosts.WIREGUARD)
 final class EncryptionKernelTest {
     private static final String SECRET = "words-for-nobody-else";
     private static final String ANSWER = SECRET + " 10.0.2.20";

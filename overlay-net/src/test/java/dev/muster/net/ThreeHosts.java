@@ -25,6 +25,9 @@ import java.util.TreeSet;
  * ingress. One service "web" with a task on each of the first two hosts.
  */
 final class ThreeHosts implements AutoCloseable {
+    /** The lock of tests with an encrypted network: the sockets of wireguard-go have the same paths in every lab. */
+    static final String WIREGUARD = "/run/wireguard";
+
     static final String CLIENT = "10.88.0.9";
     static final Map<String, String> HOSTS =
             new TreeMap<>(Map.of("a", "10.88.0.1", "b", "10.88.0.2", "c", "10.88.0.3"));
