@@ -15,6 +15,7 @@ import dev.muster.api.channel.NodeCall;
 import dev.muster.http.Handler;
 import dev.muster.net.OverlayConfig;
 import dev.muster.rpc.Conversation;
+import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.TaskControllers;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -52,7 +52,7 @@ public final class Agent implements AutoCloseable {
     private final CallServer calls = new CallServer();
     private final AssignmentApplier applier;
     private final TaskListener listener = new Listener();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final StateLock lock = new StateLock();
 
     /** Guarded by the lock. */
     @Nullable
@@ -132,8 +132,7 @@ public final class Agent implements AutoCloseable {
 
     /** Starts looking for a manager, with no limit on retries. */
     public void connect(ManagerLinks links, AgentConfig config, ClusterListener listener) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (connection != null) {
                 throw new IllegalStateException("the agent is already connected or connecting");
             }
@@ -154,8 +153,6 @@ public final class Agent implements AutoCloseable {
                     random);
             var next = new ManagerConnection(parts, links, config, listener);
             connection = new Connection(next, Thread.ofVirtual().name("agent").start(next::run));
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -171,13 +168,10 @@ public final class Agent implements AutoCloseable {
 
     private void disconnect(boolean restarts) {
         Connection ended;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             ended = connection;
             connection = null;
             memory.sessionId("");
-        } finally {
-            lock.unlock();
         }
         if (ended != null) {
             ended.thread().interrupt();

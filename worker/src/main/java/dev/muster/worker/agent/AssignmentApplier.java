@@ -5,6 +5,7 @@ import dev.muster.api.Generation;
 import dev.muster.api.NodeProblem;
 import dev.muster.net.OverlayException;
 import dev.muster.worker.journal.Journal;
+import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.LastFailure;
 import dev.muster.worker.task.TaskControllers;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +57,7 @@ final class AssignmentApplier implements AutoCloseable {
     private final Runnable tasksChanged;
     private final LastFailure setback =
             new LastFailure(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
 
     // Guarded by the lock.
     @Nullable
@@ -100,39 +98,30 @@ final class AssignmentApplier implements AutoCloseable {
     /** Resumes the assignments of an earlier process before new ones arrive, then starts the thread. */
     void start(AssignmentSet remembered) {
         current = remembered;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             target = new Target(remembered, Generation.getDefaultInstance(), generation -> {}, false);
-        } finally {
-            lock.unlock();
         }
         pass();
         Thread.ofVirtual().name("assignments").start(this::run);
     }
 
     void settings(Optional<NetworkSettings> settings, Driver logDriver) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (settings.isPresent()) {
                 wantedSettings = settings;
             }
             defaultLogDriver = logDriver;
             changes++;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
     /** Sets the network settings that apply until a manager sends others. */
     void settingsUnlessTold(NetworkSettings settings) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (wantedSettings.isEmpty()) {
                 settings(Optional.of(settings), defaultLogDriver);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -142,29 +131,23 @@ final class AssignmentApplier implements AutoCloseable {
     }
 
     void offer(Target next) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             boolean whole = next.whole() || (target != null && target.whole());
             target = new Target(next.set(), next.generation(), next.acknowledgement(), whole);
             changes++;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
     /** A container has left its networks, so any network that managers no longer assign can be removed. */
     void detached(AssignedTask task) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             for (var attachment : task.task().getNetworksList()) {
                 sweepDue |= !namedNetworks.contains(attachment.getNetworkId());
             }
             if (sweepDue) {
-                changed.signalAll();
+                lock.signalAll();
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -181,14 +164,9 @@ final class AssignmentApplier implements AutoCloseable {
     }
 
     private boolean awaitWork() throws InterruptedException {
-        lock.lock();
-        try {
-            while (!closed && target == null && !settingsDiffer() && !cleanUpDue && !sweepDue) {
-                changed.await();
-            }
+        try (var _ = lock.hold()) {
+            lock.await(() -> closed || target != null || settingsDiffer() || cleanUpDue || sweepDue);
             return !closed;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -198,15 +176,9 @@ final class AssignmentApplier implements AutoCloseable {
 
     /** Waits before a retry; returns early when a newer set arrives. */
     private void pause() throws InterruptedException {
-        lock.lock();
-        try {
-            long left = RETRY_PAUSE.toNanos();
+        try (var _ = lock.hold()) {
             long before = changes;
-            while (!closed && changes == before && left > 0) {
-                left = changed.awaitNanos(left);
-            }
-        } finally {
-            lock.unlock();
+            lock.await(() -> closed || changes != before, RETRY_PAUSE);
         }
     }
 
@@ -215,8 +187,7 @@ final class AssignmentApplier implements AutoCloseable {
         Target now;
         Optional<NetworkSettings> settings;
         Driver logDriver;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             now = target == null
                     ? new Target(current, Generation.getDefaultInstance(), generation -> {}, false)
                     : target;
@@ -226,8 +197,6 @@ final class AssignmentApplier implements AutoCloseable {
             sweepDue = false;
             settings = wantedSettings;
             logDriver = defaultLogDriver;
-        } finally {
-            lock.unlock();
         }
         try {
             journal(now);
@@ -253,13 +222,10 @@ final class AssignmentApplier implements AutoCloseable {
 
     /** Schedules a retry, unless a newer target has arrived meanwhile. */
     private void retry(Target failed) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (target == null) {
                 target = failed;
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -353,12 +319,6 @@ final class AssignmentApplier implements AutoCloseable {
 
     @Override
     public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        lock.update(() -> closed = true);
     }
 }

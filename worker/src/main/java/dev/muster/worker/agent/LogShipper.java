@@ -4,6 +4,7 @@ import dev.muster.api.LogSelector;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
+import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.log.LogReader;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskControllers;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,7 +32,7 @@ final class LogShipper {
     private final TaskControllers controllers;
     private final LogReader reader;
     private final RateLimit limit;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final StateLock lock = new StateLock();
     private final Map<String, LogSubscription> subscriptions = new HashMap<>();
 
     LogShipper(TaskControllers controllers, LogReader reader, LongSupplier nanoClock) {
@@ -43,8 +43,7 @@ final class LogShipper {
 
     /** Begins or ends a subscription. */
     void handle(SubscriptionMessage message, ManagerLink link) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (message.getClose()) {
                 var ended = subscriptions.remove(message.getId());
                 if (ended != null) {
@@ -64,39 +63,28 @@ final class LogShipper {
             }
             subscriptions.put(message.getId(), subscription);
             subscription.start(link, matching(message.getSelector()));
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Tasks were added or changed state: subscriptions that follow logs add the new tasks. */
     void tasksChanged() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             for (var subscription : subscriptions.values()) {
                 subscription.join(matching(subscription.selector()));
             }
-        } finally {
-            lock.unlock();
         }
     }
 
     void sessionOver() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             subscriptions.values().forEach(LogSubscription::close);
             subscriptions.clear();
-        } finally {
-            lock.unlock();
         }
     }
 
     private void forget(String id) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             subscriptions.remove(id);
-        } finally {
-            lock.unlock();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.Timestamps;
 import dev.muster.api.log.LogMerge;
 import dev.muster.api.log.LogRuns;
+import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.log.LogFailure;
 import dev.muster.worker.log.LogLine;
 import dev.muster.worker.log.LogReader;
@@ -29,9 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +56,7 @@ final class LogSubscription implements AutoCloseable {
     private final Function<String, Optional<String>> rejection;
     private final RateLimit limit;
     private final Runnable ended;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
 
     // Guarded by the lock.
     private final Map<String, Thread> readers = new HashMap<>();
@@ -101,15 +99,12 @@ final class LogSubscription implements AutoCloseable {
     }
 
     void start(ManagerLink link, List<AssignedTask> tasks) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             link.publish(new Answer());
             inOrder = options.getInOrder();
             tasks.forEach(task -> buffer.expect(task.id(), inOrder));
             tasks.forEach(this::read);
             sender = Thread.ofVirtual().name("log-" + id).start(this::send);
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -132,13 +127,10 @@ final class LogSubscription implements AutoCloseable {
         if (!options.getFollow()) {
             return;
         }
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (!closed) {
                 tasks.forEach(this::read);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -182,16 +174,13 @@ final class LogSubscription implements AutoCloseable {
         } catch (InterruptedException e) {
             LOG.log(Level.DEBUG, "reading the log of task {0} was ended", task.id());
         }
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             reading--;
             buffer.expect(task.id(), false);
             if (again) {
                 readers.remove(task.id());
             }
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
@@ -204,7 +193,7 @@ final class LogSubscription implements AutoCloseable {
 
             @Override
             public void caughtUp() {
-                change(() -> buffer.expect(context.getTaskId(), false));
+                lock.update(() -> buffer.expect(context.getTaskId(), false));
             }
         };
     }
@@ -221,8 +210,7 @@ final class LogSubscription implements AutoCloseable {
                 .setApart(line.role().apart())
                 .build();
 
-        lock.lockInterruptibly();
-        try {
+        try (var _ = lock.holdInterruptibly()) {
             var task = context.getTaskId();
             while (!closed && buffer.bytesOf(task) >= share()) {
                 waiting.computeIfAbsent(task, _ -> lock.newCondition()).await();
@@ -233,27 +221,14 @@ final class LogSubscription implements AutoCloseable {
             boolean wasReady = buffer.isReady();
             buffer.add(task, message);
             if (!wasReady && buffer.isReady()) {
-                changed.signalAll();
+                lock.signalAll();
             }
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 
     private void fail(String error) {
-        change(() -> errors.addLast(error));
-    }
-
-    /** Makes a change that the sender has to see. */
-    private void change(Runnable change) {
-        lock.lock();
-        try {
-            change.run();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        lock.update(() -> errors.addLast(error));
     }
 
     private int share() {
@@ -288,11 +263,10 @@ final class LogSubscription implements AutoCloseable {
 
     /** Sends the buffered lines as soon as the call is ready. False when there is nothing more to send. */
     private boolean sendOnce() throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
+        try (var _ = lock.holdInterruptibly()) {
             boolean keepAlive = false;
             while (!closed && !keepAlive && (nothingToSay() || !ready())) {
-                boolean quiet = !changed.await(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS);
+                boolean quiet = !lock.awaitSignal(KEEP_ALIVE);
                 keepAlive = quiet && !options.getFollow() && ready();
             }
             var target = call;
@@ -312,8 +286,6 @@ final class LogSubscription implements AutoCloseable {
             }
             wakeReaders();
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -346,22 +318,19 @@ final class LogSubscription implements AutoCloseable {
 
     @Override
     public void close() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (closed) {
                 return;
             }
             closed = true;
             readers.values().forEach(Thread::interrupt);
-            changed.signalAll();
+            lock.signalAll();
             if (sender != null && sender != Thread.currentThread()) {
                 var target = call;
                 if (target != null) {
                     target.cancel("closed", null);
                 }
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -370,7 +339,7 @@ final class LogSubscription implements AutoCloseable {
         @Override
         public void beforeStart(ClientCallStreamObserver<PublishRequest> started) {
             call = started;
-            started.setOnReadyHandler(() -> change(() -> {}));
+            started.setOnReadyHandler(() -> lock.update(() -> {}));
         }
 
         @Override

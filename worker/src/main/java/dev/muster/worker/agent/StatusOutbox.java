@@ -4,13 +4,12 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
+import dev.muster.worker.lock.StateLock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,8 +27,7 @@ final class StatusOutbox {
      */
     static final Duration MOMENT = Duration.ofMillis(500);
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition filled = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private final Map<String, Waiting> pending = new LinkedHashMap<>();
     private final LongSupplier nanoTime;
 
@@ -44,27 +42,23 @@ final class StatusOutbox {
     }
 
     void offer(String taskId, TaskStatus status) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             long moment = nanoTime.getAsLong() + (passing(status) ? MOMENT.toNanos() : 0);
             due = pending.isEmpty() ? moment : earlier(due, moment);
             // A task that is already waiting keeps its place.
             pending.put(taskId, new Waiting(status, moment));
-            filled.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
     /** Blocks until there are statuses to send. They stay in the outbox until {@link #sent}. */
     List<UpdateTaskStatusRequest.Update> next() throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
+        try (var _ = lock.holdInterruptibly()) {
             while (pending.isEmpty() || due - nanoTime.getAsLong() > 0) {
                 if (pending.isEmpty()) {
-                    filled.await();
+                    lock.await(() -> !pending.isEmpty());
                 } else {
-                    var _ = filled.awaitNanos(due - nanoTime.getAsLong());
+                    lock.awaitSignal(Duration.ofNanos(due - nanoTime.getAsLong()));
                 }
             }
             var batch = new ArrayList<UpdateTaskStatusRequest.Update>();
@@ -78,8 +72,6 @@ final class StatusOutbox {
                         .build());
             }
             return batch;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -94,8 +86,7 @@ final class StatusOutbox {
 
     /** A manager has accepted the batch. Removes its statuses, unless newer ones have replaced them. */
     void sent(List<UpdateTaskStatusRequest.Update> batch) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             for (var update : batch) {
                 var waiting = pending.get(update.getTaskId());
                 if (waiting != null && waiting.status().equals(update.getStatus())) {
@@ -106,27 +97,17 @@ final class StatusOutbox {
                     .map(Waiting::dueNanos)
                     .reduce(StatusOutbox::earlier)
                     .ifPresent(earliest -> due = earliest);
-        } finally {
-            lock.unlock();
         }
     }
 
     /** The managers have no such task any more. */
     void forget(String taskId) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             pending.remove(taskId);
-        } finally {
-            lock.unlock();
         }
     }
 
     int size() {
-        lock.lock();
-        try {
-            return pending.size();
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> pending.size());
     }
 }

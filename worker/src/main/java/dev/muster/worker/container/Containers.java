@@ -123,7 +123,7 @@ public final class Containers {
         var found = get(reference);
         var own = standalone(found);
         if (own.isPresent()) {
-            try (var _ = own.get().turn()) {
+            try (var _ = own.get().lockExisting()) {
                 var resting = own.get().work();
                 if (resting.now().getPhase() != StandaloneContainer.Phase.RUNNING) {
                     try {

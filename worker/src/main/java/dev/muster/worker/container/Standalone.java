@@ -6,6 +6,8 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.container.Signals;
 import dev.muster.worker.health.HealthWatch;
 import dev.muster.worker.journal.JournalFailure;
+import dev.muster.worker.lock.StateLock;
+import dev.muster.worker.lock.StateLock.Held;
 import dev.muster.worker.log.LogFailure;
 import dev.muster.worker.log.OutputTap;
 import dev.muster.worker.runtime.ContainerExit;
@@ -13,11 +15,7 @@ import dev.muster.worker.task.StopOrder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 
 /**
  * The life cycle of one stand-alone container. Users' commands come from any thread and run one at a time. Its own
@@ -34,8 +32,7 @@ public final class Standalone {
 
     private final StandaloneParts parts;
     private final Standalones all;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private volatile Optional<Thread> thread = Optional.empty();
 
     // Written under the lock.
@@ -60,31 +57,26 @@ public final class Standalone {
         return new StandaloneWork(parts, now());
     }
 
-    /** Exclusive permission to change the container, held until closed. */
-    interface Turn extends AutoCloseable {
-        @Override
-        void close();
-    }
-
-    private Turn lock() throws InterruptedException {
-        lock.lockInterruptibly();
+    /** Releasing it wakes the threads that wait for a change. */
+    private Held lock() throws InterruptedException {
+        var held = lock.holdInterruptibly();
         return () -> {
-            changed.signalAll();
-            lock.unlock();
+            lock.signalAll();
+            held.close();
         };
     }
 
-    /** Fails if the container is gone. */
-    Turn turn() throws InterruptedException {
-        var turn = lock();
+    /** Locks the container for a change. Fails if the container is gone. */
+    Held lockExisting() throws InterruptedException {
+        var held = lock();
         if (state.removed()) {
-            turn.close();
+            held.close();
             throw Containers.none(work().id());
         }
-        return turn;
+        return held;
     }
 
-    /** The caller holds a turn. Nothing changes if the write to disk fails. */
+    /** The caller holds the lock. Nothing changes if the write to disk fails. */
     void save(StandaloneContainer.Builder next) {
         parts.records().save(next.build());
         state = state.with(next);
@@ -146,7 +138,7 @@ public final class Standalone {
             step = StandalonePlan.decide(state);
             switch (step) {
                 case StandalonePlan.Await idle ->
-                    awaitForever(() -> !StandalonePlan.decide(state).equals(idle));
+                    lock.await(() -> !StandalonePlan.decide(state).equals(idle));
                 case StandalonePlan.Restart(var delay) -> restartByPolicy(delay);
                 case StandalonePlan.Remove(var afterOutput) -> autoRemove(afterOutput);
                 case StandalonePlan.AwaitExit _, StandalonePlan.Done _ -> {}
@@ -161,28 +153,14 @@ public final class Standalone {
 
     private void autoRemove(boolean afterOutput) throws InterruptedException {
         if (afterOutput && !work().output().finish()) {
-            var _ = await(() -> state.removed(), PAUSE);
+            lock.await(() -> state.removed(), PAUSE);
         } else {
             remove(false, true);
         }
     }
 
-    private boolean await(BooleanSupplier condition, Duration atMost) throws InterruptedException {
-        long left = TimeUnit.NANOSECONDS.convert(atMost);
-        while (left > 0 && !condition.getAsBoolean()) {
-            left = changed.awaitNanos(left);
-        }
-        return condition.getAsBoolean();
-    }
-
-    private void awaitForever(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            changed.await();
-        }
-    }
-
     private void restartByPolicy(Duration delay) throws InterruptedException {
-        if (!await(() -> now().getPhase() != Phase.RESTARTING, delay)) {
+        if (!lock.await(() -> now().getPhase() != Phase.RESTARTING, delay)) {
             state = state.startedByPolicy();
             launch(true);
         }
@@ -232,7 +210,7 @@ public final class Standalone {
 
     /** False if the container is already running. */
     public boolean start() throws InterruptedException {
-        try (var _ = turn()) {
+        try (var _ = lockExisting()) {
             if (state.runs()) {
                 return false;
             }
@@ -245,7 +223,7 @@ public final class Standalone {
     /** Returns when the container has ended; false if it was not running. Its policy does not restart it. */
     public boolean stop(StopOrder how) throws InterruptedException {
         long seen;
-        try (var _ = turn()) {
+        try (var _ = lockExisting()) {
             if (now().getPhase() == Phase.RESTING) {
                 return false;
             }
@@ -255,10 +233,10 @@ public final class Standalone {
             }
             seen = state.exits();
         }
-        // Without holding a turn, so that a kill can cut the grace period short.
+        // Without the lock, so that a kill can cut the grace period short.
         work().steps().stop(how);
         try (var _ = lock()) {
-            if (!await(() -> state.exits() > seen, CLEANUP_TIMEOUT)) {
+            if (!lock.await(() -> state.exits() > seen, CLEANUP_TIMEOUT)) {
                 throw ContainerFailure.conflict(
                         "the container has ended, but cannot be cleaned up: see the log of musterd");
             }
@@ -271,7 +249,7 @@ public final class Standalone {
         if (number == Signals.SIGKILL) {
             return stop(KILL);
         }
-        try (var _ = turn()) {
+        try (var _ = lockExisting()) {
             if (state.runs() && number == Signals.number(now().getContainer().getStopSignal())) {
                 saveOrWarn(state.stoppedByUser());
             }
@@ -280,7 +258,7 @@ public final class Standalone {
     }
 
     public void restart(StopOrder how) throws InterruptedException {
-        try (var _ = turn()) {
+        try (var _ = lockExisting()) {
             state = state.plusUserRestarts(1);
         }
         try {
@@ -325,7 +303,7 @@ public final class Standalone {
         var earlier = state;
         return () -> {
             try (var _ = lock()) {
-                awaitForever(() -> state.satisfies(condition, earlier));
+                lock.await(() -> state.satisfies(condition, earlier));
                 return state.exitCode();
             }
         };
@@ -333,15 +311,15 @@ public final class Standalone {
 
     /** The container's output until the end of this run, or of the next run if it is not running. */
     public OutputTap output() throws InterruptedException {
-        try (var _ = turn()) {
+        try (var _ = lockExisting()) {
             return work().output().tap();
         }
     }
 
     /** Waits until the container runs, and returns the pipe to its standard input. */
     public Path input() throws InterruptedException {
-        try (var _ = turn()) {
-            awaitForever(() -> state.removed() || state.runs());
+        try (var _ = lockExisting()) {
+            lock.await(() -> state.removed() || state.runs());
             var id = work().id();
             return parts.kept()
                     .input(id)

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 public record StandaloneChanges(Standalone container) {
     /** Applies the limits and the restart policy that are set in the spec. */
     public void update(StandaloneSpec wanted) throws InterruptedException {
-        try (var _ = container.turn()) {
+        try (var _ = container.lockExisting()) {
             var next = container.now().toBuilder();
             var spec = next.getSpecBuilder().mergeLimits(wanted.getLimits());
             if (!wanted.getRestart().getName().isEmpty()) {
@@ -45,7 +45,7 @@ public record StandaloneChanges(Standalone container) {
      * @param names the network's id and name, if a manager has told them
      */
     public void connect(NetworkAttachmentConfig network, Set<String> names) throws InterruptedException {
-        try (var _ = container.turn()) {
+        try (var _ = container.lockExisting()) {
             var next = container.now().toBuilder().setNetworkMode(networkMode(container.now()));
             var spec = next.getSpecBuilder();
             var present = position(network.getTarget(), names);
@@ -83,7 +83,7 @@ public record StandaloneChanges(Standalone container) {
 
     /** Removes a network. Its names are as for {@link #connect}. */
     public void disconnect(String network, Set<String> names) throws InterruptedException {
-        try (var _ = container.turn()) {
+        try (var _ = container.lockExisting()) {
             var before = container.now();
             var events = container.work().events();
             var next = before.toBuilder().setNetworkMode(networkMode(before));

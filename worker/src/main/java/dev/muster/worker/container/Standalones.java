@@ -104,7 +104,7 @@ public final class Standalones implements AutoCloseable {
         made.setContainer(new StandaloneWork(parts, made.build()).steps().completed(image));
         var one = new Standalone(parts, this, made.build());
         claim(spec.getName());
-        try (var _ = one.turn()) {
+        try (var _ = one.lockExisting()) {
             byKey.put(key, one);
             one.save(made);
             one.work().make();
@@ -161,7 +161,7 @@ public final class Standalones implements AutoCloseable {
     }
 
     public void rename(Standalone one, String name) throws InterruptedException {
-        try (var _ = one.turn()) {
+        try (var _ = one.lockExisting()) {
             var old = one.now().getSpec().getName();
             var next = one.now().toBuilder();
             StandaloneRules.check(next.getSpecBuilder().setName(bare(name)).build());

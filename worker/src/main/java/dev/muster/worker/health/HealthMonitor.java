@@ -1,5 +1,6 @@
 package dev.muster.worker.health;
 
+import dev.muster.worker.lock.StateLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -7,8 +8,6 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -25,8 +24,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final InstantSource clock;
     private final Executor probes;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private final Set<HealthWatch> watches = new HashSet<>();
     private boolean closed;
 
@@ -54,39 +52,31 @@ public final class HealthMonitor implements AutoCloseable {
      */
     public HealthWatch watch(
             HealthCheck check, Duration runningFor, boolean healthy, Prober prober, HealthListener listener) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             long now = nanoClock.getAsLong();
             var state = healthy ? HealthState.HEALTHY : HealthState.STARTING;
             var watch = new HealthWatch(this, check, prober, listener, now - runningFor.toNanos(), state);
             watch.dueNanos = now + state.delay(runningFor, check).toNanos();
             watches.add(watch);
-            changed.signal();
+            lock.signalAll();
             return watch;
-        } finally {
-            lock.unlock();
         }
     }
 
     private void run() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             while (!closed) {
-                long wait = pass(nanoClock.getAsLong());
-                changed.awaitNanos(wait);
+                lock.awaitSignal(Duration.ofNanos(pass(nanoClock.getAsLong())));
             }
         } catch (InterruptedException e) {
             // This thread is interrupted only when the process ends.
             LOG.log(Level.DEBUG, "health monitor interrupted");
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Starts the probes that are due; returns after how many nanoseconds to call again. */
     long pass(long nowNanos) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             for (var watch : Set.copyOf(watches)) {
                 if (!watch.underWay && watch.dueNanos - nowNanos <= 0) {
                     watch.underWay = true;
@@ -100,22 +90,17 @@ public final class HealthMonitor implements AutoCloseable {
                 }
             }
             return Math.max(wait, 0);
-        } finally {
-            lock.unlock();
         }
     }
 
     private void probe(HealthWatch watch) {
         long startNanos;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (watch.closed) {
                 return;
             }
             watch.probing = Thread.currentThread();
             startNanos = nanoClock.getAsLong();
-        } finally {
-            lock.unlock();
         }
         var start = clock.instant();
         try {
@@ -129,8 +114,7 @@ public final class HealthMonitor implements AutoCloseable {
     private void finished(HealthWatch watch, HealthWatch.Outcome outcome, java.time.Instant start, long startNanos) {
         HealthState state;
         boolean tell;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             watch.underWay = false;
             watch.probing = null;
             if (watch.closed) {
@@ -142,9 +126,7 @@ public final class HealthMonitor implements AutoCloseable {
             watch.dueNanos = now
                     + state.delay(Duration.ofNanos(now - watch.startedNanos), watch.check)
                             .toNanos();
-            changed.signal();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
         if (tell) {
             watch.tell(state);
@@ -152,38 +134,27 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     void forget(HealthWatch watch) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             watch.closed = true;
             watches.remove(watch);
             var thread = watch.probing;
             if (thread != null && thread != Thread.currentThread()) {
                 thread.interrupt();
             }
-        } finally {
-            lock.unlock();
         }
     }
 
     <T> T locked(Supplier<T> read) {
-        lock.lock();
-        try {
-            return read.get();
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(read);
     }
 
     /** Ends all checks. */
     @Override
     public void close() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             closed = true;
             Set.copyOf(watches).forEach(this::forget);
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.worker.lock.StateLock.Held;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -10,13 +11,6 @@ final class KeyedLocks {
     private static final class Entry {
         final Semaphore free = new Semaphore(1, true);
         int users;
-    }
-
-    /** A held lock; closing releases it. */
-    @FunctionalInterface
-    interface Held extends AutoCloseable {
-        @Override
-        void close();
     }
 
     private final Map<String, Entry> entries = new HashMap<>();

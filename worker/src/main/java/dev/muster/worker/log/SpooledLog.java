@@ -2,6 +2,7 @@ package dev.muster.worker.log;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.LogStream;
+import dev.muster.worker.lock.StateLock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,8 +14,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -45,8 +44,7 @@ final class SpooledLog implements AutoCloseable {
     private SpoolStream err;
     private final JsonLog log;
     private final LogPosition.Store positions;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private Instant lastStamp;
     private LogPosition safe;
     private boolean closed;
@@ -76,8 +74,7 @@ final class SpooledLog implements AutoCloseable {
 
     /** Moves output from the spool to the log, up to a limit. True if there may be more immediately. */
     boolean pump(int budgetBytes) throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (closed || taps.stream().anyMatch(OutputTap::isFull)) {
                 return false;
             }
@@ -115,11 +112,9 @@ final class SpooledLog implements AutoCloseable {
                     out.free();
                     err.free();
                 }
-                changed.signalAll();
+                lock.signalAll();
             }
             return more;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -137,24 +132,18 @@ final class SpooledLog implements AutoCloseable {
     }
 
     void deleteBefore(long generation) throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             log.deleteBefore(generation);
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Replaces a full file with its compressed copy, unless the file has been deleted. */
     void replace(long generation, Path packed) throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (!closed && Files.exists(JsonLog.file(directory, generation))) {
                 Files.move(packed, JsonLog.packed(directory, generation), StandardCopyOption.ATOMIC_MOVE);
                 Files.delete(JsonLog.file(directory, generation));
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -168,25 +157,19 @@ final class SpooledLog implements AutoCloseable {
 
     /** Taps the output from now until the end of this run, or of the next run if the container is not running. */
     OutputTap tap() throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             pump(LogSpool.TURN_BYTES);
             Files.writeString(
                     spoolOf(directory).resolve(HELD), ProcessHandle.current().pid() + "\n");
             var tap = new OutputTap(this);
             taps.add(tap);
             return tap;
-        } finally {
-            lock.unlock();
         }
     }
 
     void untap(OutputTap tap) throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             endTaps(tap::equals);
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -195,7 +178,7 @@ final class SpooledLog implements AutoCloseable {
         over.forEach(OutputTap::end);
         if (taps.removeAll(over) && taps.isEmpty()) {
             Files.deleteIfExists(spoolOf(directory).resolve(HELD));
-            changed.signalAll();
+            lock.signalAll();
         }
     }
 
@@ -212,14 +195,13 @@ final class SpooledLog implements AutoCloseable {
      * @return false if a client has yet to read some of the output
      */
     boolean finish() throws IOException, InterruptedException {
-        lock.lockInterruptibly();
-        try {
+        try (var _ = lock.holdInterruptibly()) {
             wake();
             while (!closed && !ended()) {
                 if (taps.stream().anyMatch(OutputTap::isFull)) {
                     return false;
                 }
-                if (!changed.await(SETTLED.toNanos(), TimeUnit.NANOSECONDS)) {
+                if (!lock.awaitSignal(SETTLED)) {
                     for (var mark : END_MARKS) {
                         Files.writeString(spoolOf(directory).resolve(mark), "");
                     }
@@ -227,8 +209,6 @@ final class SpooledLog implements AutoCloseable {
                 wake();
             }
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -237,8 +217,7 @@ final class SpooledLog implements AutoCloseable {
      * disconnected.
      */
     void renew() throws IOException, InterruptedException {
-        lock.lockInterruptibly();
-        try {
+        try (var _ = lock.holdInterruptibly()) {
             Path spool = spoolOf(directory);
             if (safe.outSegment() == 0
                     && safe.errSegment() == 0
@@ -255,8 +234,6 @@ final class SpooledLog implements AutoCloseable {
             }
             out = new SpoolStream(spool, "out", 0, 0);
             err = new SpoolStream(spool, "err", 0, 0);
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -298,25 +275,12 @@ final class SpooledLog implements AutoCloseable {
     record Extent(long generation, long length, boolean complete) {}
 
     Extent extent() {
-        lock.lock();
-        try {
-            return new Extent(safe.generation(), safe.length(), closed || ended());
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> new Extent(safe.generation(), safe.length(), closed || ended()));
     }
 
     /** Returns when the log's extent differs from {@code known}, or after the timeout. */
     void awaitOther(Extent known, long nanos) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            long left = nanos;
-            while (left > 0 && extent().equals(known)) {
-                left = changed.awaitNanos(left);
-            }
-        } finally {
-            lock.unlock();
-        }
+        lock.await(() -> !extent().equals(known), Duration.ofNanos(nanos));
     }
 
     private boolean ended() {
@@ -325,17 +289,14 @@ final class SpooledLog implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (!closed) {
                 closed = true;
                 endTaps(_ -> true);
-                changed.signalAll();
+                lock.signalAll();
                 log.close();
                 positions.close();
             }
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.muster.worker.task;
 
+import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.CpuLimiter;
 import java.time.Duration;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -25,7 +25,7 @@ public final class CpuGate {
 
     private final CpuLimiter limiter;
     private final LongSupplier nanoClock;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final StateLock lock = new StateLock();
     private int starting;
     private long quietSinceNanos;
 
@@ -64,14 +64,11 @@ public final class CpuGate {
      * @param sinceNanos when the cleanup was first requested
      */
     Duration cleanupDelay(long sinceNanos) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             long now = nanoClock.getAsLong();
             long quiet = starting > 0 ? 0 : now - Math.max(quietSinceNanos, sinceNanos);
             long left = Math.min(QUIET_PERIOD.toNanos() - quiet, TIMEOUT.toNanos() - (now - sinceNanos));
             return Duration.ofNanos(Math.max(0, left));
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -82,12 +79,9 @@ public final class CpuGate {
     }
 
     private void count(int change) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             starting += change;
             quietSinceNanos = nanoClock.getAsLong();
-        } finally {
-            lock.unlock();
         }
     }
 }

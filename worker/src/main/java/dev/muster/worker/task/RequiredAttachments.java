@@ -2,14 +2,13 @@ package dev.muster.worker.task;
 
 import dev.muster.api.AttachContainersResponse.Answer;
 import dev.muster.api.ContainerAttachment;
+import dev.muster.worker.lock.StateLock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -20,8 +19,7 @@ import java.util.function.Function;
 public final class RequiredAttachments {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
 
     /** The requests, oldest first, each with the manager's answer. */
     private final Map<ContainerAttachment, Optional<Answer>> wishes = new LinkedHashMap<>();
@@ -40,31 +38,21 @@ public final class RequiredAttachments {
     }
 
     private void change(BooleanSupplier change) {
-        lock.lock();
-        try {
-            version += change.getAsBoolean() ? 1 : 0;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        lock.update(() -> version += change.getAsBoolean() ? 1 : 0);
     }
 
     /** Requests an attachment, and waits until a manager has granted it. */
     Answer ask(ContainerAttachment wish, Duration patience) throws InterruptedException {
         change(() -> wishes.putIfAbsent(wish, Optional.empty()) == null);
-        lock.lockInterruptibly();
-        try {
-            for (long left = patience.toNanos(); left > 0; left = changed.awaitNanos(left)) {
-                var answer = wishes.getOrDefault(wish, Optional.empty());
-                if (answer.isPresent()) {
-                    var refusal = answer.get().getRefusal();
-                    return answer.filter(_ -> refusal.isEmpty()).orElseThrow(() -> TaskFailure.fatal(refusal));
-                }
+        try (var _ = lock.holdInterruptibly()) {
+            lock.await(() -> wishes.getOrDefault(wish, Optional.empty()).isPresent(), patience);
+            var answer = wishes.getOrDefault(wish, Optional.empty())
+                    .orElseThrow(() -> TaskFailure.temporary(
+                            "could not attach to network " + wish.getPlace().getNetworkId() + ": " + obstacle));
+            if (!answer.getRefusal().isEmpty()) {
+                throw TaskFailure.fatal(answer.getRefusal());
             }
-            throw TaskFailure.temporary(
-                    "could not attach to network " + wish.getPlace().getNetworkId() + ": " + obstacle);
-        } finally {
-            lock.unlock();
+            return answer;
         }
     }
 
@@ -98,14 +86,9 @@ public final class RequiredAttachments {
     private record News(long version, List<ContainerAttachment> wanted) {}
 
     private News after(long told) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            while (version == told) {
-                changed.await();
-            }
+        try (var _ = lock.holdInterruptibly()) {
+            lock.await(() -> version != told);
             return new News(version, List.copyOf(wishes.keySet()));
-        } finally {
-            lock.unlock();
         }
     }
 }

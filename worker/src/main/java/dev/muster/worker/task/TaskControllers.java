@@ -7,6 +7,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.health.HealthWatch;
+import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.lang.System.Logger;
@@ -22,8 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
@@ -41,8 +40,7 @@ public final class TaskControllers implements AutoCloseable {
     private final TaskListener listener;
     private final Map<String, TaskStatus> journaled;
     private final PullAhead pullAhead;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition erased = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private final Map<String, TaskController> controllers = new TreeMap<>();
 
     /** The tasks that were assigned again while they were being erased. */
@@ -85,8 +83,7 @@ public final class TaskControllers implements AutoCloseable {
 
     /** Accepts a new task, or a change to a known one. */
     public void assign(AssignedTask task) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (closed) {
                 return;
             }
@@ -96,8 +93,6 @@ public final class TaskControllers implements AutoCloseable {
             } else if (!present.assign(task)) {
                 afterwards.put(task.id(), task);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -108,27 +103,18 @@ public final class TaskControllers implements AutoCloseable {
 
     /** The task's object was deleted: stops its container and removes everything that belongs to it. */
     public void withdraw(String taskId) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             afterwards.remove(taskId);
             var present = controllers.get(taskId);
             if (present != null) {
                 present.withdraw();
             }
-        } finally {
-            lock.unlock();
         }
     }
 
     /** A running task has lost something essential: stops its container and fails the task with that reason. */
     void fail(String taskId, String reason) {
-        lock.lock();
-        try {
-            Optional.ofNullable(controllers.get(taskId))
-                    .ifPresent(controller -> controller.fail(reason, StopOrder.USUAL));
-        } finally {
-            lock.unlock();
-        }
+        controller(taskId).ifPresent(controller -> controller.fail(reason, StopOrder.USUAL));
     }
 
     /**
@@ -160,12 +146,7 @@ public final class TaskControllers implements AutoCloseable {
     }
 
     private Optional<TaskController> controller(String taskId) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(controllers.get(taskId));
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> Optional.ofNullable(controllers.get(taskId)));
     }
 
     /** The caller holds the lock. */
@@ -186,28 +167,20 @@ public final class TaskControllers implements AutoCloseable {
     }
 
     private void forget(String taskId) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             controllers.remove(taskId);
             paused.set(taskId, false);
             var again = afterwards.remove(taskId);
             if (again != null && !closed) {
                 begin(again);
             }
-            erased.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
     }
 
     /** The ids of the local tasks, including those being erased. */
     public Set<String> ids() {
-        lock.lock();
-        try {
-            return new TreeSet<>(controllers.keySet());
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> new TreeSet<>(controllers.keySet()));
     }
 
     /** Every task's assignment. */
@@ -261,12 +234,7 @@ public final class TaskControllers implements AutoCloseable {
     }
 
     private List<TaskController> snapshot() {
-        lock.lock();
-        try {
-            return List.copyOf(controllers.values());
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> List.copyOf(controllers.values()));
     }
 
     /**
@@ -313,20 +281,8 @@ public final class TaskControllers implements AutoCloseable {
     /** Withdraws all tasks and waits until nothing is left of them. False if something is left after that time. */
     public boolean eraseAll(Duration atMost) throws InterruptedException {
         snapshot().forEach(TaskController::withdraw);
-        long left = atMost.toNanos();
-        lock.lockInterruptibly();
-        try {
-            afterwards.clear();
-            while (!controllers.isEmpty()) {
-                if (left <= 0) {
-                    return false;
-                }
-                left = erased.awaitNanos(left);
-            }
-            return true;
-        } finally {
-            lock.unlock();
-        }
+        lock.update(afterwards::clear);
+        return lock.await(controllers::isEmpty, atMost);
     }
 
     /**
@@ -356,11 +312,8 @@ public final class TaskControllers implements AutoCloseable {
 
     @Override
     public void close() {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             closed = true;
-        } finally {
-            lock.unlock();
         }
         pullAhead.only(List.of());
         var all = snapshot();

@@ -11,6 +11,7 @@ import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
 import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.worker.lock.StateLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -20,10 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +36,7 @@ public final class TaskNetworks {
     /** As long as swarm waits for a node's attachments. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
 
     @Nullable
     private SandboxNetwork network;
@@ -54,17 +53,14 @@ public final class TaskNetworks {
 
     /** Sets or replaces the network, and closes the previous one. */
     public void use(SandboxNetwork next) {
-        next.reserve(reserved());
+        next.reserve(lock.read(() -> reserved));
         next.whenLost((id, why) -> lost.accept(id, why));
         swap(next);
-        next.closeToContainers(closed());
+        next.closeToContainers(lock.read(() -> closed));
         List<String> left;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             left = List.copyOf(departed);
             departed.clear();
-        } finally {
-            lock.unlock();
         }
         for (var id : left) {
             try {
@@ -83,45 +79,21 @@ public final class TaskNetworks {
 
     /** Reserves the TCP ports on which other nodes reach this daemon, in this network and in later ones. */
     public void reserve(Set<Integer> tcpPorts) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             reserved = Set.copyOf(tcpPorts);
-        } finally {
-            lock.unlock();
         }
         current().ifPresent(network -> network.reserve(tcpPorts));
     }
 
     /** Blocks containers from reaching these TCP endpoints of hosts, in this network and in later ones. */
     public void closeToContainers(Set<InetSocketAddress> endpoints) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (closed.equals(endpoints)) {
                 return;
             }
             closed = Set.copyOf(endpoints);
-        } finally {
-            lock.unlock();
         }
         current().ifPresent(network -> network.closeToContainers(endpoints));
-    }
-
-    private Set<InetSocketAddress> closed() {
-        lock.lock();
-        try {
-            return closed;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private Set<Integer> reserved() {
-        lock.lock();
-        try {
-            return reserved;
-        } finally {
-            lock.unlock();
-        }
     }
 
     /** Closes the current network. Attachments wait for the next one. */
@@ -131,15 +103,12 @@ public final class TaskNetworks {
 
     private void swap(@Nullable SandboxNetwork next) {
         SandboxNetwork former;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             former = network;
             network = next;
             inForce = Set.of();
             programmed = Optional.empty();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            lock.signalAll();
         }
         if (former != null) {
             former.close();
@@ -147,12 +116,7 @@ public final class TaskNetworks {
     }
 
     private Optional<SandboxNetwork> current() {
-        lock.lock();
-        try {
-            return Optional.ofNullable(network);
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> Optional.ofNullable(network));
     }
 
     /**
@@ -168,14 +132,11 @@ public final class TaskNetworks {
         try {
             target.get().program(tables);
         } finally {
-            lock.lock();
-            try {
+            try (var _ = lock.hold()) {
                 // Also after a refusal: most networks are in force, and attaching to the others reports its own error.
                 inForce = tables.networks().keySet();
                 programmed = Optional.of(tables);
-                changed.signalAll();
-            } finally {
-                lock.unlock();
+                lock.signalAll();
             }
         }
     }
@@ -186,12 +147,7 @@ public final class TaskNetworks {
 
     /** The overlay networks that this node takes part in, by id. */
     public Map<String, NetworkAssignment> assigned() {
-        lock.lock();
-        try {
-            return programmed.map(OverlayTables::networks).orElse(Map.of());
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> programmed.map(OverlayTables::networks).orElse(Map.of()));
     }
 
     /** Requests a stand-alone container's attachment from managers, and waits until its address is in force here. */
@@ -217,33 +173,17 @@ public final class TaskNetworks {
     }
 
     private <T> Optional<T> await(Function<OverlayTables, Optional<T>> find) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            long left = TIMEOUT.toNanos();
-            while (left > 0 && programmed.flatMap(find).isEmpty()) {
-                left = changed.awaitNanos(left);
-            }
+        try (var _ = lock.holdInterruptibly()) {
+            lock.await(() -> programmed.flatMap(find).isPresent(), TIMEOUT);
             return programmed.flatMap(find);
-        } finally {
-            lock.unlock();
         }
     }
 
     Sandbox attach(SandboxSpec spec, CpuGate gate) throws InterruptedException {
-        long left = TIMEOUT.toNanos();
-        lock.lockInterruptibly();
-        try {
-            while (network == null || !inForce.containsAll(ids(spec))) {
-                if (left <= 0) {
-                    throw TaskFailure.fatal(
-                            "node is missing network attachments, ip addresses may be exhausted: networks "
-                                    + String.join(", ", ids(spec)) + " did not become ready on this node within "
-                                    + TIMEOUT.toSeconds() + " s");
-                }
-                left = changed.awaitNanos(left);
-            }
-        } finally {
-            lock.unlock();
+        if (!lock.await(() -> network != null && inForce.containsAll(ids(spec)), TIMEOUT)) {
+            throw TaskFailure.fatal("node is missing network attachments, ip addresses may be exhausted: networks "
+                    + String.join(", ", ids(spec)) + " did not become ready on this node within " + TIMEOUT.toSeconds()
+                    + " s");
         }
         var target = current().orElseThrow(() -> TaskFailure.temporary("the node's networks are being closed"));
         return gate.pass(() -> target.attach(spec));
@@ -258,21 +198,18 @@ public final class TaskNetworks {
     private static Set<String> ids(SandboxSpec spec) {
         return spec.attachments().stream()
                 .map(NetworkAttachment::getNetworkId)
-                .collect(java.util.stream.Collectors.toCollection(TreeSet::new));
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Removes a sandbox immediately, or as soon as a network is in place. */
     void detach(String id) {
         SandboxNetwork target;
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             target = network;
             if (target == null) {
                 departed.add(id);
                 return;
             }
-        } finally {
-            lock.unlock();
         }
         target.detach(id);
     }

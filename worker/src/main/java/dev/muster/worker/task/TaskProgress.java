@@ -5,6 +5,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.health.HealthState;
+import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.task.TaskSituation.Container;
 import java.time.Duration;
@@ -12,8 +13,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * change from outside wakes the controller's thread, or interrupts its current step if that is allowed.
  */
 final class TaskProgress {
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final StateLock lock = new StateLock();
     private AssignedTask assigned;
     private TaskStatus status;
     private long changes;
@@ -62,8 +60,7 @@ final class TaskProgress {
 
     /** Takes a newer assignment. False if the task is being erased; it must then be created again afterwards. */
     boolean assign(AssignedTask next) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (erasing) {
                 return false;
             }
@@ -71,8 +68,6 @@ final class TaskProgress {
             withdrawn = false;
             woken();
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -82,16 +77,12 @@ final class TaskProgress {
     }
 
     void close() {
-        lock.lock();
-        try {
+        update(() -> {
             closed = true;
             if (closeBound != null) {
                 closeBound.interrupt();
             }
-            woken();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** The container has ended, or is gone. */
@@ -117,21 +108,11 @@ final class TaskProgress {
     }
 
     StopOrder stop() {
-        lock.lock();
-        try {
-            return stop;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> stop);
     }
 
     Optional<String> reason() {
-        lock.lock();
-        try {
-            return reason;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> reason);
     }
 
     void remark(UnaryOperator<StatusNotes> change) {
@@ -204,12 +185,9 @@ final class TaskProgress {
     }
 
     private void update(Runnable change) {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             change.run();
             woken();
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -218,7 +196,7 @@ final class TaskProgress {
         if (planBound != null && (closed || !stillPreparing())) {
             planBound.interrupt();
         }
-        changed.signalAll();
+        lock.signalAll();
     }
 
     private boolean stillPreparing() {
@@ -227,22 +205,19 @@ final class TaskProgress {
 
     /** Blocks until there is something to do; empty when closed. */
     Optional<TaskStep> next() throws InterruptedException {
-        lock.lock();
-        try {
-            while (!closed) {
-                var step = TaskPlan.decide(situation());
-                if (!(step instanceof TaskStep.Await)) {
-                    erasing = step instanceof TaskStep.Erase;
-                    return Optional.of(step);
-                }
-                if (!remarks().addTo(status).equals(status)) {
-                    return Optional.of(new TaskStep.Remark());
-                }
-                changed.await();
+        try (var _ = lock.hold()) {
+            lock.await(() -> closed
+                    || !(TaskPlan.decide(situation()) instanceof TaskStep.Await)
+                    || !remarks().addTo(status).equals(status));
+            if (closed) {
+                return Optional.empty();
             }
-            return Optional.empty();
-        } finally {
-            lock.unlock();
+            var step = TaskPlan.decide(situation());
+            if (step instanceof TaskStep.Await) {
+                return Optional.of(new TaskStep.Remark());
+            }
+            erasing = step instanceof TaskStep.Erase;
+            return Optional.of(step);
         }
     }
 
@@ -252,14 +227,11 @@ final class TaskProgress {
      * @return false if the plan has changed, so the result no longer matters
      */
     boolean whilePreparing(Section section) throws InterruptedException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (closed || !stillPreparing()) {
                 return false;
             }
             planBound = Thread.currentThread();
-        } finally {
-            lock.unlock();
         }
         RuntimeException failure = null;
         boolean interrupted = false;
@@ -270,15 +242,12 @@ final class TaskProgress {
         } catch (RuntimeException e) {
             failure = e;
         }
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             planBound = null;
             interrupted |= Thread.interrupted();
             if (interrupted || closed || !stillPreparing()) {
                 return false;
             }
-        } finally {
-            lock.unlock();
         }
         if (failure != null) {
             throw failure;
@@ -288,38 +257,26 @@ final class TaskProgress {
 
     /** Runs a section that only closing interrupts. */
     void untilClosed(Section section) throws InterruptedException {
-        lock.lock();
-        try {
+        try (var _ = lock.hold()) {
             if (closed) {
                 throw new InterruptedException();
             }
             closeBound = Thread.currentThread();
-        } finally {
-            lock.unlock();
         }
         try {
             section.run();
         } finally {
-            lock.lock();
-            try {
+            try (var _ = lock.hold()) {
                 closeBound = null;
-            } finally {
-                lock.unlock();
             }
         }
     }
 
     /** Waits, but returns early when anything changes. */
     void pause(Duration atMost) throws InterruptedException {
-        lock.lock();
-        try {
-            long left = atMost.toNanos();
+        try (var _ = lock.hold()) {
             long before = changes;
-            while (!closed && changes == before && left > 0) {
-                left = changed.awaitNanos(left);
-            }
-        } finally {
-            lock.unlock();
+            lock.await(() -> closed || changes != before, atMost);
         }
     }
 
@@ -338,57 +295,27 @@ final class TaskProgress {
     }
 
     AssignedTask assigned() {
-        lock.lock();
-        try {
-            return assigned;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> assigned);
     }
 
     TaskStatus status() {
-        lock.lock();
-        try {
-            return status;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> status);
     }
 
     Container container() {
-        lock.lock();
-        try {
-            return container;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> container);
     }
 
     Optional<ContainerExit> exit() {
-        lock.lock();
-        try {
-            return exit;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> exit);
     }
 
     /** The reason, if the container was stopped as unhealthy. */
     Optional<String> unhealthy() {
-        lock.lock();
-        try {
-            return unhealthy;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> unhealthy);
     }
 
     boolean closed() {
-        lock.lock();
-        try {
-            return closed;
-        } finally {
-            lock.unlock();
-        }
+        return lock.read(() -> closed);
     }
 }

@@ -39,9 +39,15 @@ public final class LocalVolumes {
      * Tracks who uses a volume; its lock guards the volume's files too, and may be held for a long time, while an image
      * is copied or a server does not answer. So users are looked up without the lock.
      */
-    private static final class Slot {
+    private static final class Slot implements AutoCloseable {
         final ReentrantLock lock = new ReentrantLock();
         final Set<String> users = ConcurrentHashMap.newKeySet();
+
+        /** Releases the lock. */
+        @Override
+        public void close() {
+            lock.unlock();
+        }
     }
 
     private LocalVolumes(Path root, InstantSource clock, VolumeMounts mounts, HostEvents events) {
@@ -68,11 +74,8 @@ public final class LocalVolumes {
      * existing volume.
      */
     public Volume create(VolumeRequest request) {
-        var slot = lock(request.name());
-        try {
+        try (var _ = lock(request.name())) {
             return createLocked(request);
-        } finally {
-            slot.lock.unlock();
         }
     }
 
@@ -120,8 +123,7 @@ public final class LocalVolumes {
      * it with {@link #release}.
      */
     public Volume use(String user, VolumeRequest request, VolumeFiller filler) {
-        var slot = lock(request.name());
-        try {
+        try (var slot = lock(request.name())) {
             var volume = createLocked(request);
             slot.users.add(user);
             var options = MountOptions.of(volume.options());
@@ -131,19 +133,14 @@ public final class LocalVolumes {
             fill(volume, options.isPresent(), filler);
             events.volume("mount", volume.name());
             return volume;
-        } finally {
-            slot.lock.unlock();
         }
     }
 
     private void unmountUnused(Volume volume) {
-        var slot = lock(volume.name());
-        try {
+        try (var slot = lock(volume.name())) {
             if (slot.users.isEmpty()) {
                 mounts.unmount(volume);
             }
-        } finally {
-            slot.lock.unlock();
         }
     }
 
@@ -173,11 +170,8 @@ public final class LocalVolumes {
 
     /** Registers a user of the volume that an earlier process started. */
     public void adopt(String user, String name) {
-        var slot = lock(name);
-        try {
+        try (var slot = lock(name)) {
             slot.users.add(user);
-        } finally {
-            slot.lock.unlock();
         }
     }
 
@@ -192,12 +186,10 @@ public final class LocalVolumes {
                 continue;
             }
             lock(slot, entry.getKey());
-            try {
+            try (slot) {
                 if (slot.users.remove(user) && slot.users.isEmpty()) {
                     left(entry.getKey(), removeAnonymous);
                 }
-            } finally {
-                slot.lock.unlock();
             }
         }
     }
@@ -228,8 +220,7 @@ public final class LocalVolumes {
             missing(name, force);
             return;
         }
-        var slot = lock(name);
-        try {
+        try (var slot = lock(name)) {
             var volume = inspect(name);
             if (volume.isEmpty()) {
                 missing(name, force);
@@ -241,8 +232,6 @@ public final class LocalVolumes {
             mounts.unmount(volume.get());
             delete(root.resolve(name));
             slots.remove(name);
-        } finally {
-            slot.lock.unlock();
         }
     }
 
