@@ -34,8 +34,11 @@ final class DemoStack {
 
     private final String image;
     private final String auth;
+    private final Duration checkInterval;
 
-    DemoStack(RealHost host) {
+    /** @param checkInterval between the health checks of a task that has become healthy */
+    DemoStack(RealHost host, Duration checkInterval) {
+        this.checkInterval = checkInterval;
         this.image = host.image().toString();
         this.auth = host.auth();
     }
@@ -112,7 +115,7 @@ final class DemoStack {
                 .addCommand("sh")
                 .addArgs("-c")
                 .addArgs("echo started on $(hostname); trap 'echo bye; exit 0' TERM; "
-                        + "busybox httpd -p 8080 -h /data; while :; do sleep 0.1; done")
+                        + "busybox httpd -p 8080 -h /data; sleep 1000000 & wait")
                 .setHostname("web-{{.Task.Slot}}")
                 .addEnv("WHO={{.Service.Name}}")
                 .addSecrets(TaskLab.secretReference("db")
@@ -129,7 +132,9 @@ final class DemoStack {
                 .setHealthcheck(HealthConfig.newBuilder()
                         .addTest("CMD-SHELL")
                         .addTest("busybox wget -q -O /dev/null http://127.0.0.1:8080/hello")
-                        .setInterval(Durations.of(Duration.ofMillis(300)))
+                        .setStartPeriod(Durations.of(Duration.ofMinutes(2)))
+                        .setStartInterval(Durations.of(Duration.ofMillis(300)))
+                        .setInterval(Durations.of(checkInterval))
                         .setRetries(3));
     }
 

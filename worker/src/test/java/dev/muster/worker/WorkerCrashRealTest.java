@@ -47,7 +47,8 @@ class WorkerCrashRealTest {
     @BeforeEach
     void start() throws Exception {
         host = RealHost.make();
-        demo = new DemoStack(host);
+        // Frequent checks of all tasks would take a whole processor.
+        demo = new DemoStack(host, Duration.ofSeconds(10));
         manager = new FakeManager(cluster, 0);
         manager.nodeAddress = RealHost.UNDERLAY;
         new IdentityDirectory(host.home())
@@ -75,6 +76,10 @@ class WorkerCrashRealTest {
                         "--sun-misc-unsafe-memory-access=allow",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        // Most of this process's life is its start, which these make cheaper.
+                        "-XX:CompileThresholdScaling=5",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "-cp",
                         System.getProperty("java.class.path"),
                         CrashingWorkerMain.class.getName(),
@@ -95,13 +100,15 @@ class WorkerCrashRealTest {
         }
     }
 
-    /** With each new session the manager says everything anew. */
-    private void session(List<AssignmentChange> everything) throws IOException {
+    private void restart() throws IOException {
         kill();
         int before = manager.sessions.size();
         manager.forgetStreams();
         launch();
         await("session", () -> manager.sessions.size() > before && manager.hasAssignments());
+    }
+
+    private void assign(List<AssignmentChange> everything) {
         manager.assign(AssignmentsMessage.newBuilder()
                 .setType(AssignmentsMessage.Type.COMPLETE)
                 .setGeneration(Generation.newBuilder().setTerm(1).setNumber(++number))
@@ -109,13 +116,14 @@ class WorkerCrashRealTest {
                 .build());
     }
 
+    /** With each new session the manager sends everything again. */
     private void crashRepeatedly(List<AssignmentChange> everything) throws IOException {
+        assign(everything);
         for (int i = 0; i < CRASHES; i++) {
-            session(everything);
             LockSupport.parkNanos(Duration.ofMillis(50 + random.nextInt(1500)).toNanos());
-            kill();
+            restart();
+            assign(everything);
         }
-        session(everything);
     }
 
     private List<AssignmentChange> stack(TaskState desired) {
@@ -152,6 +160,7 @@ class WorkerCrashRealTest {
     @Test
     void startsStopsAndRemovesEverythingInSpiteOfCrashes() throws Exception {
         System.out.println("moments of the crashes from seed " + seed);
+        restart();
         crashRepeatedly(stack(TASK_RUNNING));
         await("all running, not " + reported(), () -> reported().equals(all(TASK_RUNNING)));
 

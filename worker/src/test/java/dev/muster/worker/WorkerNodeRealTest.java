@@ -9,6 +9,7 @@ import static dev.muster.worker.RealHost.await;
 import static dev.muster.worker.RealHost.emptyOrAbsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
@@ -62,7 +63,7 @@ class WorkerNodeRealTest {
     void start() throws Exception {
         host = RealHost.make();
         home = host.home();
-        demo = new DemoStack(host);
+        demo = new DemoStack(host, Duration.ofMillis(300));
         loops = new MultiThreadIoEventLoopGroup(2, EpollIoHandler.newFactory());
         startManager(0);
         worker = host.startWorker();
@@ -291,7 +292,17 @@ class WorkerNodeRealTest {
                 .setStopGracePeriod(Durations.of(Duration.ofSeconds(5)))
                 .build();
         var changes = new ArrayList<>(task(TaskLab.task(1, TASK_RUNNING, spec)));
-        changes.addAll(task(TaskLab.task(2, TASK_RUNNING, spec)));
+        // The task that ignores the signal has its own revision, with a short grace period.
+        var ignoring = TaskLab.task(
+                2,
+                TASK_RUNNING,
+                spec.toBuilder()
+                        .setStopGracePeriod(Durations.of(Duration.ofMillis(200)))
+                        .build());
+        changes.add(DemoStack.set(
+                Assignment.newBuilder().setTask(ignoring.task().toBuilder().setRevision(2))));
+        changes.add(DemoStack.set(Assignment.newBuilder()
+                .setRevision(ignoring.revision().orElseThrow().toBuilder().setId("service1.2"))));
         assign(AssignmentsMessage.Type.COMPLETE, changes);
         awaitState(1, TASK_RUNNING);
         awaitState(2, TASK_RUNNING);

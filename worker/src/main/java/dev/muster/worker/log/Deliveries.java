@@ -1,13 +1,16 @@
 package dev.muster.worker.log;
 
+import dev.muster.api.LogTarget;
 import dev.muster.worker.log.ship.LogDialer;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator.SplittableGenerator;
 
@@ -17,9 +20,20 @@ public final class Deliveries implements AutoCloseable {
     private final LogDialer dialer;
     private final LongSupplier nanos;
     private final MeterRegistry meters;
+    private final Function<LogTarget, Duration> firstPause;
     private final Map<SpooledLog, Forwarder> forwarders = new ConcurrentHashMap<>();
 
     public Deliveries(LongSupplier nanos, SplittableGenerator random, MeterRegistry meters) {
+        this(nanos, random, meters, target -> target.timing().firstRetry());
+    }
+
+    /** @param firstPause the time from a server's first failure to the next attempt */
+    Deliveries(
+            LongSupplier nanos,
+            SplittableGenerator random,
+            MeterRegistry meters,
+            Function<LogTarget, Duration> firstPause) {
+        this.firstPause = firstPause;
         this.dialer = new LogDialer(random);
         this.nanos = nanos;
         this.meters = meters;
@@ -35,7 +49,7 @@ public final class Deliveries implements AutoCloseable {
                 log,
                 new DeliveryMark(log.directory(), measure(log.recipe().driver().getName())));
         log.beforeDeleting(generation -> backlog.giveUpBefore(LogFiles.position(generation + 1, 0), log.files()));
-        var forwarder = new Forwarder(log, target.get(), backlog, dialer, nanos);
+        var forwarder = new Forwarder(log, target.get(), backlog, dialer, nanos, firstPause.apply(target.get()));
         forwarders.put(log, forwarder);
         forwarder.start();
     }

@@ -35,6 +35,7 @@ final class Forwarder implements AutoCloseable {
     private final Backlog backlog;
     private final LogDialer dialer;
     private final LongSupplier nanos;
+    private final Duration firstPause;
     private final Thread thread = Thread.ofVirtual().name("log-forwarder").unstarted(this::run);
     private final CountDownLatch closed = new CountDownLatch(1);
     private Consumer<String> watcher = _ -> {};
@@ -46,13 +47,21 @@ final class Forwarder implements AutoCloseable {
     private long toldDropped;
     private long toldAtNanos;
 
-    Forwarder(SpooledLog log, LogTarget target, Backlog backlog, LogDialer dialer, LongSupplier nanos) {
+    /** @param firstPause after a failure; it doubles with each further one */
+    Forwarder(
+            SpooledLog log,
+            LogTarget target,
+            Backlog backlog,
+            LogDialer dialer,
+            LongSupplier nanos,
+            Duration firstPause) {
         this.log = log;
         this.target = target;
         this.backlog = backlog;
         this.dialer = dialer;
         this.nanos = nanos;
-        this.pause = target.timing().firstRetry();
+        this.firstPause = firstPause;
+        this.pause = firstPause;
     }
 
     void start() {
@@ -161,7 +170,7 @@ final class Forwarder implements AutoCloseable {
         if (!target.keepsSent()) {
             log.deleteBefore(LogFiles.generation(position));
         }
-        pause = target.timing().firstRetry();
+        pause = firstPause;
         tell("");
     }
 

@@ -60,6 +60,7 @@ class AgentExecTest {
     @BeforeEach
     void runATask() throws Exception {
         node = new AgentLab(directory);
+        node.lab.runtime.limitCommandWaits(Duration.ofMillis(50));
         manager = node.manager();
         manager.hasChannel = hasChannel;
         node.connect(manager.address());

@@ -58,7 +58,14 @@ class ContainerdImagesRealTest {
 
     /** Each image differs from every other by its label, and so by its digest. */
     private static Path layout(String name) throws IOException {
-        TestImage image = TestImage.busybox(Files.createDirectories(temporary.resolve("work-" + name)));
+        return layout(name, TestImage.small(work(name)));
+    }
+
+    private static Path work(String name) throws IOException {
+        return Files.createDirectories(temporary.resolve("work-" + name));
+    }
+
+    private static Path layout(String name, TestImage image) throws IOException {
         ObjectNode config = image.config();
         config.putObject("Labels").put("name", name);
         Path marker = Files.createDirectories(temporary.resolve("work-" + name).resolve("marker"));
@@ -182,8 +189,8 @@ class ContainerdImagesRealTest {
 
     @Test
     void picksThePlatformOfAnIndexAndRefusesForeignOnes() throws Exception {
-        Path work = Files.createDirectories(temporary.resolve("work-multi"));
-        Path layout = TestImage.busybox(work).writeIndex("multi", List.of("arm64", "amd64"));
+        Path work = work("multi");
+        Path layout = TestImage.small(work).writeIndex("multi", List.of("arm64", "amd64"));
         ImageReference ref = registry.push(layout, "team/multi:1");
         ImageHandle handle = images.ensure(ref, registry.auth(), PullProgress.ignored());
         assertThat(handle.digest()).isEqualTo(TestImage.digest(layout));
@@ -197,8 +204,7 @@ class ContainerdImagesRealTest {
                     .extracting(each -> each.getOs() + "/" + each.getArchitecture())
                     .containsExactly("linux/arm64", "linux/amd64");
         }
-        Path foreign = TestImage.busybox(Files.createDirectories(temporary.resolve("work-foreign")))
-                .writeIndex("foreign", List.of("arm64"));
+        Path foreign = TestImage.small(work("foreign")).writeIndex("foreign", List.of("arm64"));
         ImageReference foreignRef = registry.push(foreign, "team/foreign:1");
         assertThatThrownBy(() -> images.ensure(foreignRef, registry.auth(), PullProgress.ignored()))
                 .isInstanceOfSatisfying(
@@ -209,17 +215,11 @@ class ContainerdImagesRealTest {
     /** From a registry of our own: skopeo does not push such an index. */
     @Test
     void findsTheImageInAnIndexThatDoesNotSayWhatItIsFor() throws Exception {
-        Path work = Files.createDirectories(temporary.resolve("work-silent"));
-        Path layout = TestImage.busybox(work).writeSilentIndex("silent");
+        Path work = work("silent");
+        Path layout = TestImage.small(work).writeSilentIndex("silent");
         try (ScriptedRegistry own = new ScriptedRegistry();
                 ContainerdImages other = containerd.images(plainHttp(own))) {
-            for (String hex : Objects.requireNonNull(
-                    layout.resolve("blobs/sha256").toFile().list())) {
-                byte[] bytes = blob(layout, "sha256:" + hex);
-                own.on("/v2/app/blobs/sha256:" + hex, ScriptedRegistry.bytes(200, bytes));
-                own.on("/v2/app/manifests/sha256:" + hex, ScriptedRegistry.bytes(200, bytes));
-            }
-            ImageReference ref = ImageReference.parse(own.host() + "/app").withDigest(TestImage.digest(layout));
+            ImageReference ref = serve(own, layout);
             ImageHandle handle = other.ensure(ref, "", PullProgress.ignored());
             assertThat(handle.config().architecture()).isEqualTo("amd64");
             ImageReference litter = registry.push(layout("litter"), "team/litter:1");
@@ -232,7 +232,7 @@ class ContainerdImagesRealTest {
 
     @Test
     void takesABrokenDownloadUpWhereItBroke() throws Exception {
-        Path layout = layout("broken");
+        Path layout = layout("broken", TestImage.busybox(work("broken")));
         try (ScriptedRegistry flaky = new ScriptedRegistry()) {
             Path hosts = plainHttp(flaky);
             byte[] manifest = blob(layout, TestImage.digest(layout));
@@ -255,6 +255,16 @@ class ContainerdImagesRealTest {
                 assertThat(other.find(ImageReference.parse(handle.name()))).contains(handle);
             }
         }
+    }
+
+    private static ImageReference serve(ScriptedRegistry scripted, Path layout) throws IOException {
+        for (String hex :
+                Objects.requireNonNull(layout.resolve("blobs/sha256").toFile().list())) {
+            byte[] bytes = blob(layout, "sha256:" + hex);
+            scripted.on("/v2/app/blobs/sha256:" + hex, ScriptedRegistry.bytes(200, bytes));
+            scripted.on("/v2/app/manifests/sha256:" + hex, ScriptedRegistry.bytes(200, bytes));
+        }
+        return ImageReference.parse(scripted.host() + "/app").withDigest(TestImage.digest(layout));
     }
 
     private static byte[] blob(Path layout, String digest) throws IOException {
@@ -290,13 +300,13 @@ class ContainerdImagesRealTest {
     void anImagesLinksLeadToNothingOfTheHost() throws Exception {
         Path host = Files.createDirectories(temporary.resolve("host/secret"));
         Files.writeString(host.resolve("key"), "the host's");
-        Path work = Files.createDirectories(temporary.resolve("work-links"));
+        Path work = work("links");
         Path tree = Files.createDirectories(work.resolve("tree"));
         Files.createSymbolicLink(tree.resolve("out"), Path.of("hop/secret"));
         Files.createSymbolicLink(tree.resolve("hop"), host.getParent());
         Files.createSymbolicLink(tree.resolve("linked"), Path.of("real/../real"));
         Files.writeString(Files.createDirectories(tree.resolve("real")).resolve("file"), "the image's");
-        Path layout = TestImage.busybox(work).layer(tree).write("links");
+        Path layout = TestImage.small(work).layer(tree).write("links");
         ImageHandle handle =
                 images.ensure(registry.push(layout, "team/links:1"), registry.auth(), PullProgress.ignored());
         Path volume = Files.createDirectories(temporary.resolve("links-volume"));
@@ -316,18 +326,20 @@ class ContainerdImagesRealTest {
 
     @Test
     void fillsDirectoriesFromImagesOfManyLayers() throws Exception {
-        Path work = Files.createDirectories(temporary.resolve("work-many"));
-        TestImage image = TestImage.busybox(work);
+        Path work = work("many");
+        TestImage image = TestImage.small(work);
         for (int i = 0; i < 50; i++) {
             Path tree = Files.createDirectories(work.resolve("tree-" + i));
             Files.writeString(Files.createDirectories(tree.resolve("many")).resolve("file-" + i), "x");
             image.layer(tree);
         }
-        ImageHandle handle = images.ensure(
-                registry.push(image.write("many"), "team/many:1"), registry.auth(), PullProgress.ignored());
-        Path volume = Files.createDirectories(temporary.resolve("many-volume"));
-        assertThat(images.copyDirectory(handle, "/many", volume)).isTrue();
-        assertThat(volume.toFile().list()).hasSize(50);
+        try (ScriptedRegistry own = new ScriptedRegistry();
+                ContainerdImages other = containerd.images(plainHttp(own))) {
+            ImageHandle handle = other.ensure(serve(own, image.write("many")), "", PullProgress.ignored());
+            Path volume = Files.createDirectories(temporary.resolve("many-volume"));
+            assertThat(other.copyDirectory(handle, "/many", volume)).isTrue();
+            assertThat(volume.toFile().list()).hasSize(50);
+        }
     }
 
     @Test

@@ -33,9 +33,19 @@ public final class TestImage {
 
     /** busybox with links for its applets, users, and a directory /data that belongs to user app. */
     public static TestImage busybox(Path work) throws IOException {
+        return withProgram(work, Files.readAllBytes(BUSYBOX));
+    }
+
+    /** The same files with a small stand-in for the program, for images that never run. Its first layer is unique. */
+    static TestImage small(Path work) throws IOException {
+        return withProgram(work, work.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static TestImage withProgram(Path work, byte[] program) throws IOException {
         Path tree = Files.createDirectories(work.resolve("tree-" + System.identityHashCode(new Object())));
         Files.createDirectories(tree.resolve("bin"));
-        Files.copy(BUSYBOX, tree.resolve("bin/busybox"));
+        Files.setPosixFilePermissions(
+                Files.write(tree.resolve("bin/busybox"), program), PosixFilePermissions.fromString("rwxr-xr-x"));
         for (String applet : List.of(
                 "sh",
                 "sleep",

@@ -116,6 +116,7 @@ public final class TestRegistry implements AutoCloseable {
     private void awaitListening() {
         Awaitility.await("the registry listens; see " + directory.resolve("log"))
                 .atMost(Duration.ofSeconds(20))
+                .pollInterval(Duration.ofMillis(10))
                 .dontCatchUncaughtExceptions()
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());

@@ -62,7 +62,7 @@ class UserImagesRealTest {
     }
 
     private static Path layout(String name) throws IOException {
-        TestImage image = TestImage.busybox(Files.createDirectories(temporary.resolve("work-" + name)));
+        TestImage image = TestImage.small(Files.createDirectories(temporary.resolve("work-" + name)));
         image.config().putObject("Labels").put("name", name);
         return image.write("layout");
     }
@@ -88,7 +88,8 @@ class UserImagesRealTest {
 
     @Test
     void aSavedImageLoadsWithoutItsRegistry() throws Exception {
-        ImageReference ref = pushed("moved");
+        Path work = Files.createDirectories(temporary.resolve("work-moved"));
+        ImageReference ref = registry.push(TestImage.busybox(work).write("layout"), "team/moved:1");
         assertThat(hand.pull(ref, "linux/amd64", registry.auth(), PullProgress.ignored())
                         .news())
                 .isTrue();
@@ -178,7 +179,10 @@ class UserImagesRealTest {
 
     @Test
     void pushesWhatTheRegistryLacks() throws Exception {
-        ImageReference source = pushed("sent");
+        Path work = Files.createDirectories(temporary.resolve("work-sent"));
+        TestImage large = TestImage.busybox(work);
+        large.config().putObject("Labels").put("name", "sent");
+        ImageReference source = registry.push(large.write("layout"), "team/sent:1");
         hand.pull(source, "", registry.auth(), PullProgress.ignored());
         ImageReference target = ImageReference.parse(registry.host() + "/other/place:9");
         hand.tag(source.toString(), target);

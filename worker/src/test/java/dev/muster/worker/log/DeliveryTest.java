@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -39,7 +41,10 @@ class DeliveryTest {
     private volatile String trouble = "";
 
     private LogSpool open() {
-        return TestLogs.open(directory, InstantSource.system(), meters);
+        return LogSpool.open(
+                directory,
+                InstantSource.system(),
+                new Deliveries(System::nanoTime, new SplittableRandom(1), meters, _ -> Duration.ofMillis(50)));
     }
 
     private void prepare(LogSpool spool, String name, String options) {

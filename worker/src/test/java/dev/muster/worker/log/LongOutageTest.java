@@ -4,7 +4,6 @@ import static dev.muster.worker.log.LogSpoolTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Driver;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +43,7 @@ class LongOutageTest {
 
     @Test
     void linesAreKeptMeanwhileAndAllArriveAfterwards() throws Exception {
-        try (var spool = TestLogs.open(directory, InstantSource.system(), new SimpleMeterRegistry())) {
+        try (var spool = TestLogs.open(directory, InstantSource.system())) {
             for (var way : List.of("syslog-udp", "syslog-tcp", "gelf-udp", "gelf-tcp", "fluentd-tcp")) {
                 var parts = way.split("-", 2);
                 var server = new LogServer(parts[0], parts[1]);

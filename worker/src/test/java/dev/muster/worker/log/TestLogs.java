@@ -1,7 +1,6 @@
 package dev.muster.worker.log;
 
 import dev.muster.worker.log.ship.LogOrigin;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,10 +29,7 @@ final class TestLogs {
     }
 
     static LogSpool open(Path directory, InstantSource clock) {
-        return open(directory, clock, new SimpleMeterRegistry());
-    }
-
-    static LogSpool open(Path directory, InstantSource clock, MeterRegistry meters) {
+        var meters = new SimpleMeterRegistry();
         return LogSpool.open(directory, clock, new Deliveries(System::nanoTime, new SplittableRandom(1), meters));
     }
 }

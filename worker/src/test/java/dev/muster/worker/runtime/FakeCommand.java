@@ -26,7 +26,10 @@ public final class FakeCommand implements RunningCommand {
     public final CompletableFuture<Integer> exit = new CompletableFuture<>();
     private final LinkedBlockingQueue<byte[]> said = new LinkedBlockingQueue<>();
 
-    FakeCommand(ExecCommand command) {
+    private final Duration maxWait;
+
+    FakeCommand(ExecCommand command, Duration maxWait) {
+        this.maxWait = maxWait;
         this.command = command;
         if (FakeProgram.run(
                         new ExecPlan(command.args(), command.environment(), command.user(), Duration.ofDays(1), 4096))
@@ -130,7 +133,7 @@ public final class FakeCommand implements RunningCommand {
     @Override
     public Optional<Integer> await(Duration atMost) throws InterruptedException {
         try {
-            return Optional.of(exit.get(atMost.toNanos(), TimeUnit.NANOSECONDS));
+            return Optional.of(exit.get(Math.min(atMost.toNanos(), maxWait.toNanos()), TimeUnit.NANOSECONDS));
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (java.util.concurrent.ExecutionException e) {

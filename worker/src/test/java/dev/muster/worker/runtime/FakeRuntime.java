@@ -51,6 +51,7 @@ public final class FakeRuntime implements ContainerRuntime {
     private final List<FakeCommand> begunCommands = new ArrayList<>();
     private Commands commands = (id, plan) -> FakeProgram.run(plan);
     private int nextPid = 1000;
+    private volatile Duration maxCommandWait = Duration.ofDays(1);
     private java.nio.file.Path files = java.nio.file.Path.of("nowhere");
 
     public FakeRuntime(InstantSource clock) {
@@ -245,10 +246,15 @@ public final class FakeRuntime implements ContainerRuntime {
             if (!FakeProgram.exists(command.args().getFirst())) {
                 throw new RuntimeFailure(Kind.INVALID, "executable file not found in $PATH");
             }
-            FakeCommand begun = new FakeCommand(command);
+            FakeCommand begun = new FakeCommand(command, maxCommandWait);
             begunCommands.add(begun);
             return begun;
         });
+    }
+
+    /** Waits for later commands time out after this, so that what a caller does between two waits happens sooner. */
+    public void limitCommandWaits(Duration limit) {
+        maxCommandWait = limit;
     }
 
     /** Every command that was begun, oldest first. */

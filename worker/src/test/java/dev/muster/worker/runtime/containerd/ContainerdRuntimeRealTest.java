@@ -24,6 +24,7 @@ import dev.muster.worker.runtime.ContainerSummary.Phase;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.runtime.ImageHandle;
+import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.TaskLab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -273,21 +275,6 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
     }
 
     @Test
-    void hasTheDevicesThatAnyContainerHasAndNoOther() throws InterruptedException {
-        String id = started(ContainerSpec.getDefaultInstance());
-        String all = "/dev/fd /dev/full /dev/mqueue /dev/null /dev/ptmx /dev/pts /dev/random /dev/shm"
-                + " /dev/stderr /dev/stdin /dev/stdout /dev/tty /dev/urandom /dev/zero";
-        // crun adds a link to /proc/kcore, which is hidden.
-        assertThat(output(id, "echo /dev/*").replace("/dev/core ", "")).isEqualTo(all);
-        assertThat(output(id, "echo x >/dev/null; cat /dev/zero /dev/urandom | head -c 4 | wc -c"))
-                .isEqualTo("4");
-        assertThat(output(id, "mknod /tmp/disk b 254 0 && head -c 1 /tmp/disk 2>&1"))
-                .contains("not permitted");
-        assertThat(output(id, "mknod /tmp/zero c 1 5 && head -c 1 /tmp/zero | wc -c"))
-                .isEqualTo("1");
-    }
-
-    @Test
     void theKernelMayEndAContainerForMemoryBeforeTheHostsOwnPrograms() throws InterruptedException {
         String id = started(ContainerSpec.getDefaultInstance());
         assertThat(output(id, "cat /proc/1/oom_score_adj /proc/self/oom_score_adj")
@@ -390,11 +377,20 @@ abstract class ContainerdRuntimeRealTest implements ContainerRuntimeContract, Ho
         long daemon =
                 Long.parseLong(Files.readString(containerd.config().pidFile()).split(" ", -1)[0]);
         ProcessHandle.of(daemon).orElseThrow().destroyForcibly();
-        Optional<ContainerExit> early = runtime.await(id, Duration.ofSeconds(6));
-        assertThat(early).as("nothing ended").isEmpty();
-        assertThat(runtime.find(id).orElseThrow().pid()).isEqualTo(pid);
-        assertThat(Files.readString(containerd.config().pidFile())).doesNotStartWith(daemon + " ");
-        runtime.kill(id, 9, false);
-        assertThat(runtime.await(id, TIMEOUT).orElseThrow().exitCode()).isEqualTo(137);
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var exit = threads.submit(() -> runtime.await(id, TIMEOUT.multipliedBy(3)));
+            Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(RuntimeFailure.class)
+                    .untilAsserted(() -> {
+                        assertThat(Files.readString(containerd.config().pidFile()))
+                                .doesNotStartWith(daemon + " ");
+                        assertThat(runtime.find(id).map(ContainerSummary::pid)).contains(pid);
+                    });
+            runtime.kill(id, 9, false);
+            assertThat(exit.get().orElseThrow().exitCode())
+                    .as("only the kill ended it")
+                    .isEqualTo(137);
+        }
     }
 }

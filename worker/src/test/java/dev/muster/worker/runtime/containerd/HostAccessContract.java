@@ -25,6 +25,21 @@ interface HostAccessContract {
     }
 
     @Test
+    default void hasTheDevicesThatAnyContainerHasAndNoOther() throws InterruptedException {
+        String id = started(ContainerSpec.getDefaultInstance());
+        String all = "/dev/fd /dev/full /dev/mqueue /dev/null /dev/ptmx /dev/pts /dev/random /dev/shm"
+                + " /dev/stderr /dev/stdin /dev/stdout /dev/tty /dev/urandom /dev/zero";
+        // crun adds a link to /proc/kcore, which is hidden.
+        assertThat(output(id, "echo /dev/*").replace("/dev/core ", "")).isEqualTo(all);
+        assertThat(output(id, "echo x >/dev/null; cat /dev/zero /dev/urandom | head -c 4 | wc -c"))
+                .isEqualTo("4");
+        assertThat(output(id, "mknod /tmp/disk b 254 0 && head -c 1 /tmp/disk 2>&1"))
+                .contains("not permitted");
+        assertThat(output(id, "mknod /tmp/zero c 1 5 && head -c 1 /tmp/zero | wc -c"))
+                .isEqualTo("1");
+    }
+
+    @Test
     default void aDeviceIsThereWithItsPermissionsAndNoOther() throws InterruptedException {
         assumeTrue(Files.exists(Path.of("/dev/fuse")), "the kernel has no /dev/fuse");
         String id = started(with("/dev/fuse", "/dev/own/files", "rw"));
