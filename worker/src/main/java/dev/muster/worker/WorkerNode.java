@@ -23,13 +23,10 @@ import dev.muster.worker.container.Standalones;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ContainerdImages;
-import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.UserImages;
-import dev.muster.worker.log.ContainerLogs;
 import dev.muster.worker.metrics.ContainerMetrics;
 import dev.muster.worker.metrics.DeviceMetrics;
 import dev.muster.worker.metrics.WrittenBytes;
-import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
@@ -271,25 +268,13 @@ public final class WorkerNode implements AutoCloseable {
         return agent.exec(order);
     }
 
-    public ContainerRuntime runtime() {
-        return services.runtime();
-    }
-
-    public ImageService images() {
-        return services.images();
-    }
-
-    /** The same images, with the operations that users need. */
+    /** This node's images, with the operations that users need. */
     public UserImages userImages() {
         return userImages;
     }
 
     public HostEvents events() {
         return services.events();
-    }
-
-    public ContainerLogs logs() {
-        return services.logs();
     }
 
     public NodeVolumes volumes() {
@@ -389,11 +374,5 @@ public final class WorkerNode implements AutoCloseable {
 
     private void destroyNetworks() {
         Overlay.destroyAll(config.overlayConfig(OverlayConfig.ALONE, OverlayConfig.DEFAULT_VXLAN_PORT));
-    }
-
-    /** Also stops containerd, which must have no containers left. For hosts that stop being nodes. */
-    public synchronized void closeAndStopContainerd() {
-        close();
-        daemon.destroy();
     }
 }

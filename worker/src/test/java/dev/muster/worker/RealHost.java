@@ -10,7 +10,7 @@ import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.runtime.containerd.RealContainerd;
-import dev.muster.worker.task.ContainerDefaults;
+import dev.muster.worker.task.TaskLab;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +97,7 @@ final class RealHost implements AutoCloseable {
                 Optional.empty(),
                 Optional.of("/" + name),
                 RegistrySettings.of(registryHosts),
-                ContainerDefaults.NONE,
+                TaskLab.NO_DEFAULTS,
                 Path.of("/etc/resolv.conf"),
                 "muw",
                 "172.29.0.0/16",

@@ -28,7 +28,7 @@ class StandaloneRealTest {
     void start() throws Exception {
         host = RealHost.make();
         worker = host.startWorker();
-        worker.images().ensure(host.image(), host.auth(), PullProgress.ignored());
+        worker.containers().node().images().ensure(host.image(), host.auth(), PullProgress.ignored());
     }
 
     @AfterEach
@@ -38,7 +38,8 @@ class StandaloneRealTest {
                 container.remove(true, true);
             }
             worker.leave();
-            worker.closeAndStopContainerd();
+            worker.close();
+            worker.clearHost();
             host.close();
         }
     }

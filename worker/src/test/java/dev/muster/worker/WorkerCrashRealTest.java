@@ -60,10 +60,10 @@ class WorkerCrashRealTest {
         if (host != null) {
             kill();
             manager.close();
-            try (var last = host.startWorker()) {
-                last.leave();
-                last.closeAndStopContainerd();
-            }
+            var last = host.startWorker();
+            last.leave();
+            last.close();
+            last.clearHost();
             host.close();
         }
     }

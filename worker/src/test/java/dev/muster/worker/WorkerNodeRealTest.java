@@ -28,6 +28,7 @@ import dev.muster.worker.agent.AgentConfig;
 import dev.muster.worker.agent.FakeManager;
 import dev.muster.worker.agent.ManagerLinks;
 import dev.muster.worker.mount.MountTable;
+import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.task.AssignedTask;
@@ -73,7 +74,8 @@ class WorkerNodeRealTest {
     void stop() throws Exception {
         if (host != null) {
             worker.leave();
-            worker.closeAndStopContainerd();
+            worker.close();
+            worker.clearHost();
             manager.close();
             var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             host.close();
@@ -93,6 +95,10 @@ class WorkerNodeRealTest {
         await("session", () -> manager.hasAssignments() && manager.hasSubscriptions());
     }
 
+    private ContainerRuntime runtime() {
+        return worker.containers().node().runtime();
+    }
+
     private TaskStatus status(int task) {
         return worker.controllers().status(TaskLab.id(task)).orElse(TaskStatus.getDefaultInstance());
     }
@@ -105,7 +111,7 @@ class WorkerNodeRealTest {
 
     private String exec(int task, String script) {
         try {
-            var result = worker.runtime()
+            var result = runtime()
                     .exec(
                             TaskNames.containerId(TaskLab.id(task)),
                             ExecPlan.of(List.of("sh", "-c", script), Duration.ofSeconds(20)));
@@ -246,7 +252,7 @@ class WorkerNodeRealTest {
                         remove(AssignmentKey.Type.NETWORK_SERVICE, "net1/service1")));
         await("erased", () -> worker.controllers().ids().isEmpty());
 
-        assertThat(worker.runtime().list()).isEmpty();
+        assertThat(runtime().list()).isEmpty();
         assertThat(home.resolve("run/secrets")).isEmptyDirectory();
         assertThat(home.resolve("data/tasks")).isEmptyDirectory();
         assertThat(home.resolve("run/tasks")).isEmptyDirectory();
@@ -268,7 +274,7 @@ class WorkerNodeRealTest {
 
         worker.leave();
 
-        assertThat(worker.runtime().list()).isEmpty();
+        assertThat(runtime().list()).isEmpty();
         assertThat(worker.controllers().ids()).isEmpty();
         assertThat(emptyOrAbsent(home.resolve("run/network/netns"))).isTrue();
         assertThat(MountTable.points()).noneMatch(point -> point.startsWith(home.resolve("run/secrets")));

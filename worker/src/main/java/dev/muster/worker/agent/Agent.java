@@ -1,6 +1,5 @@
 package dev.muster.worker.agent;
 
-import com.google.protobuf.ByteString;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
@@ -216,10 +215,6 @@ public final class Agent implements AutoCloseable {
     /** The last known list of managers. */
     public List<Peer> managers() {
         return memory.session().getManagersList();
-    }
-
-    public ByteString rootCaPem() {
-        return memory.session().getRootCaPem();
     }
 
     /** After closing, forcibly removes the remains of all tasks; returns the tasks that could not be removed. */

@@ -179,7 +179,7 @@ record AssignmentSet(
 
     /** Maps that are copied when first written to. */
     private static final class Draft {
-        private final List<Part<?>> parts = new ArrayList<>();
+
         private final Part<Task> tasks;
         private final Part<ServiceRevision> revisions;
         private final Part<Secret> secrets;
@@ -190,20 +190,14 @@ record AssignmentSet(
         private final Part<NetworkService> services;
 
         Draft(AssignmentSet start) {
-            tasks = part(start.tasks);
-            revisions = part(start.revisions);
-            secrets = part(start.secrets);
-            configs = part(start.configs);
-            networks = part(start.networks);
-            peers = part(start.peers);
-            endpoints = part(start.endpoints);
-            services = part(start.services);
-        }
-
-        private <T> Part<T> part(Map<String, T> start) {
-            var part = new Part<>(start);
-            parts.add(part);
-            return part;
+            tasks = new Part<>(start.tasks);
+            revisions = new Part<>(start.revisions);
+            secrets = new Part<>(start.secrets);
+            configs = new Part<>(start.configs);
+            networks = new Part<>(start.networks);
+            peers = new Part<>(start.peers);
+            endpoints = new Part<>(start.endpoints);
+            services = new Part<>(start.services);
         }
 
         void apply(AssignmentChange change) {

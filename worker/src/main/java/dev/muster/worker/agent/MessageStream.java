@@ -65,11 +65,6 @@ final class MessageStream<Q, R> implements ClientResponseObserver<Q, R>, AutoClo
         return event == null ? Optional.empty() : Optional.of(message(event));
     }
 
-    /** Whether another message is waiting. */
-    boolean hasNext() {
-        return events.peek() instanceof Event.Message;
-    }
-
     private R message(Event<R> event) {
         return switch (event) {
             case Event.Message<R>(var message) -> {

@@ -10,9 +10,6 @@ import java.util.List;
 /** The operator's defaults for containers on this node. Pure. */
 public record ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns) {
 
-    public static final ContainerDefaults NONE =
-            new ContainerDefaults(Driver.getDefaultInstance(), List.of(), DnsConfig.getDefaultInstance());
-
     public ContainerDefaults {
         ulimits = List.copyOf(ulimits);
     }

@@ -5,6 +5,7 @@ import dev.muster.api.Config;
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.FileTarget;
 import dev.muster.api.Secret;
@@ -36,6 +37,9 @@ import org.awaitility.Awaitility;
 
 /** A node with a fake runtime, images, logs and network, and real secrets, volumes and journal: needs root. */
 public final class TaskLab implements AutoCloseable {
+    public static final ContainerDefaults NO_DEFAULTS =
+            new ContainerDefaults(Driver.getDefaultInstance(), List.of(), DnsConfig.getDefaultInstance());
+
     public static final String IMAGE = "busybox:1";
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
@@ -68,7 +72,7 @@ public final class TaskLab implements AutoCloseable {
         this.services = new NodeServices(
                 new NodeFacts("host-1", "linux", "x86_64"),
                 false,
-                ContainerDefaults.NONE,
+                NO_DEFAULTS,
                 runtime,
                 images,
                 logs,

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -22,7 +21,7 @@ import java.util.function.LongSupplier;
  * terminal or of this process. A running one is found again by its socket and kept. While this object is open, a
  * private containerd that dies is started again: containers do not notice.
  *
- * <p>Thread safe. {@link #close()} leaves containerd running; {@link #destroy()} does not.
+ * <p>Thread safe. {@link #close()} leaves containerd running; {@link #end()} does not.
  */
 public final class ContainerdDaemon implements AutoCloseable {
 
@@ -304,66 +303,6 @@ public final class ContainerdDaemon implements AutoCloseable {
         if (config.address().isEmpty()) {
             stopProcess();
             Leftovers.end(config);
-        }
-    }
-
-    /**
-     * Ends a private containerd and removes all its files: images, file systems, sockets, cgroups. Delete the
-     * containers first. An external containerd is not touched.
-     */
-    public synchronized void destroy() {
-        end();
-        if (config.address().isPresent()) {
-            return;
-        }
-        try {
-            for (Path gone : List.of(
-                    config.pidFile(),
-                    config.configFile(),
-                    config.outputFile(),
-                    config.socket(),
-                    Path.of(config.socket() + ".ttrpc"))) {
-                Files.deleteIfExists(gone);
-            }
-            removeTree(config.state());
-            removeTree(config.runtimeState());
-            removeTree(config.runDir().resolve("exec"));
-            removeTree(config.root());
-            removeCgroups();
-        } catch (IOException e) {
-            throw new RuntimeFailure(Kind.INTERNAL, "cannot remove all of containerd's files: " + e.getMessage(), e);
-        }
-    }
-
-    /** Uses rm, limited to one file system, so that the content of a remaining mount is not deleted. */
-    private void removeTree(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        Process rm = new ProcessBuilder("rm", "-rf", "--one-file-system", directory.toString())
-                .redirectErrorStream(true)
-                .start();
-        try {
-            String words = new String(rm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!rm.waitFor(2, TimeUnit.MINUTES) || rm.exitValue() != 0) {
-                throw new IOException("rm " + directory + ": " + words.strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while removing " + directory, e);
-        }
-    }
-
-    private void removeCgroups() {
-        List<String> cgroups = new ArrayList<>(List.of(config.containersCgroup()));
-        config.daemonCgroup().ifPresent(cgroups::add);
-        for (String cgroup : cgroups) {
-            for (Path directory : CgroupFiles.directories(cgroup)) {
-                // Only rmdir removes a cgroup directory, and only if it is empty. Cgroups in use stay.
-                if (!directory.toFile().delete()) {
-                    LOG.log(System.Logger.Level.DEBUG, "cgroup {0} is absent or in use", directory);
-                }
-            }
         }
     }
 }

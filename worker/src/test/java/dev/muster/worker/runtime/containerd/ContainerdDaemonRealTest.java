@@ -45,20 +45,17 @@ class ContainerdDaemonRealTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
-            ContainerdDaemon.start(foreign, System::nanoTime).destroy();
+            ContainerdDaemon.start(foreign, System::nanoTime).end();
             assertThat(client.version(Duration.ofSeconds(10)))
                     .as("a foreign one is left alone")
                     .isNotBlank();
         } finally {
-            second.destroy();
+            second.end();
         }
-        assertThat(config.root()).doesNotExist();
-        assertThat(config.socket()).doesNotExist();
+
         assertThat(ProcessHandle.of(Long.parseLong(pid.split(" ", -1)[0])).filter(ProcessHandle::isAlive))
                 .isEmpty();
-        for (Path cgroup : CgroupFiles.directories("/" + name)) {
-            Files.deleteIfExists(cgroup);
-        }
+        RealContainerd.removeCgroups(config);
     }
 
     @Test

@@ -99,15 +99,24 @@ public final class RealContainerd implements AutoCloseable {
                 RANDOM);
     }
 
+    static void removeCgroups(ContainerdConfig config) throws IOException {
+        for (String cgroup : List.of(
+                config.containersCgroup(),
+                config.daemonCgroup().orElseThrow(),
+                config.cgroupParent().orElseThrow())) {
+            for (Path each : CgroupFiles.directories(cgroup)) {
+                Files.deleteIfExists(each);
+            }
+        }
+    }
+
     @Override
     public void close() throws IOException {
         try (ContainerdRuntime runtime = runtime()) {
             runtime.list().forEach(each -> runtime.delete(each.id()));
         }
-        daemon.destroy();
-        for (Path each : CgroupFiles.directories("/" + directory.getFileName())) {
-            Files.deleteIfExists(each);
-        }
+        daemon.end();
+        removeCgroups(config());
         new ProcessBuilder("rm", "-rf", "--one-file-system", directory.toString())
                 .start()
                 .onExit()
