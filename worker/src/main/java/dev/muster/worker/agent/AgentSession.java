@@ -15,7 +15,6 @@ import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
 import dev.muster.api.UpdateNodeDescriptionRequest;
 import dev.muster.api.UpdateTaskStatusRequest;
-import dev.muster.worker.task.RequiredAttachments;
 import dev.muster.worker.usage.UsageReport;
 import io.grpc.stub.StreamObserver;
 import java.lang.System.Logger;
@@ -27,8 +26,6 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /**
  * One session with one manager, from registration to the first failure. Session messages, heartbeats, assignments,
@@ -71,37 +68,18 @@ final class AgentSession {
 
     private final ManagerLink link;
     private final Owner owner;
-    private final StatusOutbox outbox;
-    private final LogShipper logs;
-    private final CallServer calls;
-    private final RequiredAttachments wishes;
-    private final Supplier<NodeDescription> description;
+    private final ManagerConnection.Parts parts;
     private final UsageReport usage;
-    private final RandomGenerator random;
     private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile Duration period = DEFAULT_PERIOD;
 
-    AgentSession(
-            ManagerLink link,
-            Owner owner,
-            StatusOutbox outbox,
-            LogShipper logs,
-            CallServer calls,
-            RequiredAttachments wishes,
-            Supplier<NodeDescription> description,
-            UsageReport usage,
-            RandomGenerator random) {
+    AgentSession(ManagerLink link, Owner owner, ManagerConnection.Parts parts) {
         this.link = link;
         this.owner = owner;
-        this.outbox = outbox;
-        this.logs = logs;
-        this.calls = calls;
-        this.wishes = wishes;
-        this.description = description;
-        this.usage = usage;
-        this.random = random;
+        this.parts = parts;
+        this.usage = new UsageReport(parts.usage());
     }
 
     /** Something that runs until it fails or is interrupted. */
@@ -131,7 +109,7 @@ final class AgentSession {
             for (var thread : threads) {
                 thread.interrupt();
             }
-            logs.sessionOver();
+            parts.logs().sessionOver();
         }
         throw Objects.requireNonNull(failure.get());
     }
@@ -191,7 +169,7 @@ final class AgentSession {
         long sinceDescribed = DESCRIPTION_PAUSE.toNanos();
         while (true) {
             var current = period;
-            long wait = (long) (current.toNanos() * (1 - JITTER * random.nextDouble()));
+            long wait = (long) (current.toNanos() * (1 - JITTER * parts.random().nextDouble()));
             if (over.await(wait, TimeUnit.NANOSECONDS)) {
                 return;
             }
@@ -199,7 +177,7 @@ final class AgentSession {
             usage.addTo(heartbeat);
             var answer = link.heartbeat(heartbeat.build(), atLeastASecond(current));
             period = Durations.positive(answer.getPeriod(), DEFAULT_PERIOD);
-            var now = description.get();
+            var now = parts.description().get();
             sinceDescribed += wait;
             if (!now.equals(sent) && sinceDescribed >= DESCRIPTION_PAUSE.toNanos()) {
                 link.updateNodeDescription(
@@ -294,19 +272,19 @@ final class AgentSession {
 
     private void sendStatuses(String sessionId) throws InterruptedException {
         while (true) {
-            var batch = outbox.next();
+            var batch = parts.outbox().next();
             link.updateTaskStatus(
                     UpdateTaskStatusRequest.newBuilder()
                             .setSessionId(sessionId)
                             .addAllUpdates(batch)
                             .build(),
                     CALL_TIMEOUT);
-            outbox.sent(batch);
+            parts.outbox().sent(batch);
         }
     }
 
     private void sendWishes(String sessionId, Node stored) throws InterruptedException {
-        wishes.tell(stored.getContainersCount() > 0, wanted -> {
+        parts.wishes().tell(stored.getContainersCount() > 0, wanted -> {
             var request =
                     AttachContainersRequest.newBuilder().setSessionId(sessionId).addAllWanted(wanted);
             return link.attachContainers(request.build(), CALL_TIMEOUT).getAnswersList();
@@ -317,7 +295,7 @@ final class AgentSession {
         try (var stream =
                 link.listen(ListenRequest.newBuilder().setSessionId(sessionId).build())) {
             while (true) {
-                calls.handle(stream.take(), link::accept);
+                parts.calls().handle(stream.take(), link::accept);
             }
         } catch (LinkFailure e) {
             if (!e.unknownCall()) {
@@ -334,9 +312,9 @@ final class AgentSession {
             while (true) {
                 var message = stream.take();
                 if (message.getExec()) {
-                    LegacyCall.handle(message, link, calls);
+                    LegacyCall.handle(message, link, parts.calls());
                 } else {
-                    logs.handle(message, link);
+                    parts.logs().handle(message, link);
                 }
             }
         }

@@ -12,7 +12,6 @@ import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.JournalFailure;
 import dev.muster.worker.task.RequiredAttachments;
-import dev.muster.worker.usage.UsageReport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -93,16 +92,7 @@ final class ManagerConnection implements AgentSession.Owner {
     private Duration attempt() throws InterruptedException {
         try {
             address = directory.next();
-            var session = new AgentSession(
-                    links.open(address),
-                    this,
-                    parts.outbox(),
-                    parts.logs(),
-                    parts.calls(),
-                    parts.wishes(),
-                    parts.description(),
-                    new UsageReport(parts.usage()),
-                    parts.random());
+            var session = new AgentSession(links.open(address), this, parts);
             session.run(SessionRequest.newBuilder()
                     .setDescription(parts.description().get())
                     .setDataPathAddress(config.dataPathAddress())

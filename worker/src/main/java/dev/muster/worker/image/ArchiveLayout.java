@@ -1,8 +1,6 @@
 package dev.muster.worker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.tar.TarFailure;
 import dev.muster.tar.TarFile;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
@@ -22,10 +20,9 @@ import java.util.Map;
  */
 final class ArchiveLayout {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String INDEX = "index.json";
     private static final String LIST = "manifest.json";
-    private static final String CONFIGURATION = "application/vnd.oci.image.config.v1+json";
+
     private static final int MAX_IMAGES = 1_000;
 
     private ArchiveLayout() {}
@@ -103,16 +100,9 @@ final class ArchiveLayout {
 
     private static ArchivedImage ofEntry(TarFile archive, JsonNode entry) throws IOException {
         byte[] configuration = archive.bytes(entry.path("Config").asText(), ArchivedImage.MAX_DOCUMENT_BYTES);
-        Map<String, byte[]> made = new HashMap<>();
+        Map<String, byte[]> made = Map.of(Digests.of(configuration, "sha256"), configuration);
         Map<String, String> files = new HashMap<>();
-        ObjectNode manifest = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
-        String digest = Digests.of(configuration, "sha256");
-        made.put(digest, configuration);
-        manifest.putObject("config")
-                .put("mediaType", CONFIGURATION)
-                .put("digest", digest)
-                .put("size", configuration.length);
-        var layers = manifest.putArray("layers");
+        List<Descriptor> layers = new ArrayList<>();
         for (JsonNode each : entry.path("Layers")) {
             String file = each.asText();
             String layer;
@@ -120,15 +110,12 @@ final class ArchiveLayout {
                 layer = Digests.of(in);
             }
             files.put(layer, file);
-            layers.addObject()
-                    .put("mediaType", mediaType(archive, file))
-                    .put("digest", layer)
-                    .put("size", archive.size(file));
+            layers.add(new Descriptor(mediaType(archive, file), layer, archive.size(file)));
         }
-        byte[] bytes = JSON.writeValueAsBytes(manifest);
+
         List<String> names = new ArrayList<>();
         entry.path("RepoTags").forEach(name -> names.add(name.asText()));
-        Document top = new Document(MediaTypes.OCI_MANIFEST, Digests.of(bytes, "sha256"), bytes);
+        Document top = ImageDocuments.manifestOf(configuration, layers);
         return new ArchivedImage(List.copyOf(names), top, made, files);
     }
 

@@ -23,7 +23,6 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -48,27 +47,20 @@ final class ContentStore {
     }
 
     /** Empty if the blob is not there. */
-    OptionalLong size(String digest) {
-        try {
-            return OptionalLong.of(client.content()
-                    .info(InfoRequest.newBuilder().setDigest(digest).build())
-                    .getInfo()
-                    .getSize());
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                return OptionalLong.empty();
-            }
-            throw client.failure("look for blob " + digest, e);
-        }
+    Optional<Long> size(String digest) {
+        var request = InfoRequest.newBuilder().setDigest(digest).build();
+        return client.find(
+                "look for blob " + digest,
+                () -> client.content().info(request).getInfo().getSize());
     }
 
     /** Keeps a blob for as long as the lease lasts. False if it is not there. */
     boolean claim(String digest, String lease) throws InterruptedException {
-        OptionalLong size = size(digest);
+        Optional<Long> size = size(digest);
         if (size.isEmpty()) {
             return false;
         }
-        try (Writer writer = open(digest, size.getAsLong(), lease)) {
+        try (Writer writer = open(digest, size.get(), lease)) {
             return writer.complete();
         }
     }
@@ -109,8 +101,8 @@ final class ContentStore {
 
     /** A small blob as a whole; empty if it is not there. */
     Optional<byte[]> read(String digest) {
-        ByteArrayOutputStream result = new ByteArrayOutputStream();
-        try {
+        return client.find("read blob " + digest, () -> {
+            ByteArrayOutputStream result = new ByteArrayOutputStream();
             client.content()
                     .read(ReadContentRequest.newBuilder().setDigest(digest).build())
                     .forEachRemaining(each -> {
@@ -120,13 +112,8 @@ final class ContentStore {
                         }
                         result.writeBytes(each.getData().toByteArray());
                     });
-            return Optional.of(result.toByteArray());
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw client.failure("read blob " + digest, e);
-        }
+            return result.toByteArray();
+        });
     }
 
     void write(String digest, byte[] bytes, Map<String, String> labels, String lease)

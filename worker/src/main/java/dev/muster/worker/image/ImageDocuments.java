@@ -2,6 +2,7 @@ package dev.muster.worker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
 import dev.muster.api.HealthConfig;
 import dev.muster.worker.image.ImageFailure.Kind;
@@ -21,6 +22,7 @@ import java.util.Set;
 final class ImageDocuments {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String OCI_CONFIGURATION = "application/vnd.oci.image.config.v1+json";
 
     /** Far more layers than builders create; overlayfs supports fewer than 500. */
     private static final int LAYER_LIMIT = 400;
@@ -106,6 +108,24 @@ final class ImageDocuments {
                     Kind.CORRUPT, "it has " + layers.size() + " layers; from 1 to " + LAYER_LIMIT + " can be unpacked");
         }
         return new Manifest(descriptor(json.path("config")), layers);
+    }
+
+    /** A new OCI manifest. */
+    static RegistryRepository.Document manifestOf(byte[] configuration, List<Descriptor> layers) throws IOException {
+        ObjectNode manifest = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
+        write(
+                new Descriptor(OCI_CONFIGURATION, Digests.of(configuration, "sha256"), configuration.length),
+                manifest.putObject("config"));
+        var entries = manifest.putArray("layers");
+        layers.forEach(layer -> write(layer, entries.addObject()));
+        byte[] bytes = JSON.writeValueAsBytes(manifest);
+        return new RegistryRepository.Document(MediaTypes.OCI_MANIFEST, Digests.of(bytes, "sha256"), bytes);
+    }
+
+    private static void write(Descriptor descriptor, ObjectNode json) {
+        json.put("mediaType", descriptor.mediaType())
+                .put("digest", descriptor.digest())
+                .put("size", descriptor.size());
     }
 
     static Descriptor descriptor(JsonNode json) {

@@ -1,21 +1,19 @@
 package dev.muster.worker.image;
 
-import dev.muster.containerd.snapshots.RemoveSnapshotRequest;
 import dev.muster.containerd.snapshots.ViewSnapshotRequest;
 import dev.muster.containerd.types.Mount;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.mount.HeldPath;
-import dev.muster.worker.mount.LayerMount;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.Mounts;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
+import dev.muster.worker.runtime.containerd.ImageRoots;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +27,6 @@ final class ImageFileSystems {
     private static final String COPY_LIMIT = "30m";
 
     private static final int MAX_MESSAGE_BYTES = 4 << 10;
-    private static final String LAYERS = "lowerdir=";
 
     private static final String KEY_PREFIX = "muster-copy-";
 
@@ -72,13 +69,13 @@ final class ImageFileSystems {
                     "open file system " + chainId,
                     () -> ContainerdClient.leased(client.snapshots(), lease)
                             .view(ViewSnapshotRequest.newBuilder()
-                                    .setSnapshotter(LayerStack.SNAPSHOTTER)
+                                    .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                                     .setKey(key)
                                     .setParent(chainId)
                                     .build())
                             .getMountsList());
             Files.createDirectories(root);
-            mount(mounts.getFirst(), root);
+            ImageRoots.mountLayers(mounts.getFirst(), root);
             return copyFrom(root, path, destination);
         } catch (IOException | MountFailure e) {
             throw new ImageFailure(
@@ -101,27 +98,6 @@ final class ImageFileSystems {
             copy(source.path(), destination);
             return true;
         }
-    }
-
-    private static void mount(Mount mount, Path root) {
-        if (mount.getType().equals("bind")) {
-            LayerMount.mount(List.of(Path.of(mount.getSource())), List.of(), root);
-            return;
-        }
-        List<String> options = new ArrayList<>(mount.getOptionsList());
-        options.remove("ro");
-        String layers = options.stream()
-                .filter(each -> each.startsWith(LAYERS))
-                .findFirst()
-                .orElseThrow(
-                        () -> new ImageFailure(Kind.LOCAL, "containerd gave a file system without layers: " + mount));
-        options.remove(layers);
-        LayerMount.mount(
-                Stream.of(layers.substring(LAYERS.length()).split(":"))
-                        .map(Path::of)
-                        .toList(),
-                options,
-                root);
     }
 
     /** Uses cp, which preserves owners, times, links, sparse files and extended attributes. */
@@ -162,13 +138,7 @@ final class ImageFileSystems {
                 Mounts.unmount(root);
                 Files.delete(root);
             }
-            client.callUnlessGone(
-                    "close file system " + key,
-                    () -> client.snapshots()
-                            .remove(RemoveSnapshotRequest.newBuilder()
-                                    .setSnapshotter(LayerStack.SNAPSHOTTER)
-                                    .setKey(key)
-                                    .build()));
+            client.removeSnapshot("close file system " + key, key);
         } catch (IOException | MountFailure | RuntimeFailure e) {
             System.getLogger(ImageFileSystems.class.getName())
                     .log(System.Logger.Level.WARNING, "cannot release " + root + ": " + e.getMessage());

@@ -17,7 +17,6 @@ import java.util.Optional;
 final class ImageImport {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String CONFIGURATION = "application/vnd.oci.image.config.v1+json";
 
     private final ImageParts parts;
     private final Path directory;
@@ -79,11 +78,7 @@ final class ImageImport {
     private String keep(Upload upload, Descriptor layer, byte[] configuration, Optional<ImageReference> name)
             throws IOException, InterruptedException {
         String digest = Digests.of(configuration, "sha256");
-        ObjectNode manifest = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
-        describe(manifest.putObject("config"), new Descriptor(CONFIGURATION, digest, configuration.length));
-        describe(manifest.putArray("layers").addObject(), layer);
-        byte[] bytes = JSON.writeValueAsBytes(manifest);
-        Document top = new Document(MediaTypes.OCI_MANIFEST, Digests.of(bytes, "sha256"), bytes);
+        Document top = ImageDocuments.manifestOf(configuration, List.of(layer));
         String lease = parts.records().openLease();
         try {
             var source = new FileSource(parts.store(), upload.file(), Map.of(digest, configuration));
@@ -97,12 +92,6 @@ final class ImageImport {
         } finally {
             parts.records().closeLease(lease);
         }
-    }
-
-    private static void describe(ObjectNode json, Descriptor descriptor) {
-        json.put("mediaType", descriptor.mediaType())
-                .put("digest", descriptor.digest())
-                .put("size", descriptor.size());
     }
 
     /** An image whose only layer is a file. */

@@ -4,6 +4,7 @@ import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
 import dev.muster.worker.image.RegistryRepository.Document;
+import dev.muster.worker.runtime.containerd.ContainerdClient;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -163,7 +164,7 @@ final class ImageIntake {
         store.write(
                 configuration,
                 image.configurationBytes(),
-                Map.of("containerd.io/gc.ref.snapshot." + LayerStack.SNAPSHOTTER, image.chainId()),
+                Map.of("containerd.io/gc.ref.snapshot." + ContainerdClient.SNAPSHOTTER, image.chainId()),
                 lease);
         Map<String, String> below = Map.of("containerd.io/gc.ref.content.config", configuration);
         for (Document each : image.path().reversed()) {

@@ -3,7 +3,6 @@ package dev.muster.worker.image;
 import dev.muster.containerd.diff.ApplyRequest;
 import dev.muster.containerd.snapshots.CommitSnapshotRequest;
 import dev.muster.containerd.snapshots.PrepareSnapshotRequest;
-import dev.muster.containerd.snapshots.RemoveSnapshotRequest;
 import dev.muster.containerd.snapshots.StatSnapshotRequest;
 import dev.muster.containerd.types.Mount;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
@@ -22,7 +21,6 @@ import java.util.Random;
  */
 final class LayerStack {
 
-    static final String SNAPSHOTTER = "overlayfs";
     private static final Duration UNPACK_LIMIT = Duration.ofMinutes(30);
 
     private final ContainerdClient client;
@@ -44,19 +42,13 @@ final class LayerStack {
     }
 
     boolean has(String chainId) {
-        try {
-            client.snapshots()
-                    .stat(StatSnapshotRequest.newBuilder()
-                            .setSnapshotter(SNAPSHOTTER)
-                            .setKey(chainId)
-                            .build());
-            return true;
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                return false;
-            }
-            throw client.failure("look for file system " + chainId, e);
-        }
+        var request = StatSnapshotRequest.newBuilder()
+                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
+                .setKey(chainId);
+        return client.find(
+                        "look for file system " + chainId,
+                        () -> client.snapshots().stat(request.build()))
+                .isPresent();
     }
 
     /**
@@ -69,7 +61,7 @@ final class LayerStack {
         try {
             List<Mount> mounts = ContainerdClient.leased(client.snapshots(), lease)
                     .prepare(PrepareSnapshotRequest.newBuilder()
-                            .setSnapshotter(SNAPSHOTTER)
+                            .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                             .setKey(key)
                             .setParent(index == 0 ? "" : Digests.chainId(diffIds, index))
                             .build())
@@ -103,7 +95,7 @@ final class LayerStack {
         try {
             ContainerdClient.leased(client.snapshots(), lease)
                     .commit(CommitSnapshotRequest.newBuilder()
-                            .setSnapshotter(SNAPSHOTTER)
+                            .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                             .setName(chainId)
                             .setKey(key)
                             .build());
@@ -118,13 +110,7 @@ final class LayerStack {
     /** If the snapshot cannot be removed now, the garbage collector removes it after the lease ends. */
     private void removeQuietly(String key) {
         try {
-            client.callUnlessGone(
-                    "remove file system " + key,
-                    () -> client.snapshots()
-                            .remove(RemoveSnapshotRequest.newBuilder()
-                                    .setSnapshotter(SNAPSHOTTER)
-                                    .setKey(key)
-                                    .build()));
+            client.removeSnapshot("remove file system " + key, key);
         } catch (RuntimeFailure e) {
             System.getLogger(LayerStack.class.getName()).log(System.Logger.Level.DEBUG, e.getMessage());
         }

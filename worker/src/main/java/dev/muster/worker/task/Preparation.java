@@ -115,9 +115,7 @@ final class Preparation {
         image = present;
         logUri = log;
         hostname = complete.getHostname();
-        mounts = new TaskMounts(
-                        node.volumes(), node.images(), node.directories().memory())
-                .resolve(taskId, complete, present);
+        mounts = new TaskMounts(node).resolve(taskId, complete, present);
         networkPlan = SandboxPlan.of(assigned, node.defaults().withDns(complete), hostname);
         network(networkPlan);
     }
@@ -203,9 +201,7 @@ final class Preparation {
                                 expanded,
                                 handle));
         var effective = effective(node.defaults().limited(expanded), handle);
-        mounts = new TaskMounts(
-                        node.volumes(), node.images(), node.directories().memory())
-                .resolve(taskId, effective, handle);
+        mounts = new TaskMounts(node).resolve(taskId, effective, handle);
         image = handle;
         spec = effective;
     }

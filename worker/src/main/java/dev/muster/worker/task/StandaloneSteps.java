@@ -33,8 +33,7 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
 
     /** Creates the container's volumes, and fills the empty ones from the image. */
     public void makeVolumes(ImageHandle image) {
-        new TaskMounts(node.volumes(), node.images(), node.directories().memory())
-                .resolve(assigned.id(), assigned.container(), image);
+        new TaskMounts(node).resolve(assigned.id(), assigned.container(), image);
         release();
     }
 

@@ -32,10 +32,10 @@ final class TaskMounts {
     private final ImageService images;
     private final TaskTmpfs memory;
 
-    TaskMounts(LocalVolumes volumes, ImageService images, TaskTmpfs memory) {
-        this.volumes = volumes;
-        this.images = images;
-        this.memory = memory;
+    TaskMounts(NodeServices node) {
+        this.volumes = node.volumes();
+        this.images = node.images();
+        this.memory = node.directories().memory();
     }
 
     /** Adds an anonymous volume for each of the image's volume paths where nothing else is mounted. Pure. */

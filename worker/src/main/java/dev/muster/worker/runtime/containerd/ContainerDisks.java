@@ -2,7 +2,6 @@ package dev.muster.worker.runtime.containerd;
 
 import dev.muster.containerd.snapshots.MountsRequest;
 import dev.muster.containerd.snapshots.PrepareSnapshotRequest;
-import dev.muster.containerd.snapshots.RemoveSnapshotRequest;
 import dev.muster.containerd.types.Mount;
 import dev.muster.worker.runtime.ContainerDisk;
 import dev.muster.worker.runtime.ImageHandle;
@@ -27,7 +26,7 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
                 "make the file system of container " + containerId,
                 () -> client.snapshots()
                         .prepare(PrepareSnapshotRequest.newBuilder()
-                                .setSnapshotter(ContainerdRuntime.SNAPSHOTTER)
+                                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                                 .setKey(containerId)
                                 .setParent(image.chainId())
                                 .putLabels(GC_ROOT, clock.instant().toString())
@@ -63,13 +62,7 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
     }
 
     void remove(String containerId) {
-        client.callUnlessGone(
-                "remove the file system of container " + containerId,
-                () -> client.snapshots()
-                        .remove(RemoveSnapshotRequest.newBuilder()
-                                .setSnapshotter(ContainerdRuntime.SNAPSHOTTER)
-                                .setKey(containerId)
-                                .build()));
+        client.removeSnapshot("remove the file system of container " + containerId, containerId);
     }
 
     private List<Mount> mounts(String containerId) {
@@ -77,7 +70,7 @@ record ContainerDisks(ContainerdClient client, InstantSource clock) {
                 "look for the files of container " + containerId,
                 () -> client.snapshots()
                         .mounts(MountsRequest.newBuilder()
-                                .setSnapshotter(ContainerdRuntime.SNAPSHOTTER)
+                                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                                 .setKey(containerId)
                                 .build())
                         .getMountsList());

@@ -37,7 +37,7 @@ final class ContainerRecords {
                 .setImage(plan.image().name())
                 .setRuntime(Container.Runtime.newBuilder().setName(RUNTIME).setOptions(runtimeOptions))
                 .setSpec(Any.newBuilder().setTypeUrl(SPEC_TYPE).setValue(ByteString.copyFrom(spec)))
-                .setSnapshotter(ContainerdRuntime.SNAPSHOTTER)
+                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                 .setSnapshotKey(plan.id())
                 .build();
         client.call(

@@ -114,16 +114,10 @@ final class ContainerTasks {
     }
 
     Optional<Process> find(String containerId) {
-        try {
-            return Optional.of(client.tasks()
-                    .get(GetRequest.newBuilder().setContainerId(containerId).build())
-                    .getProcess());
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == io.grpc.Status.Code.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw client.failure("ask for the state of container " + containerId, e);
-        }
+        var request = GetRequest.newBuilder().setContainerId(containerId).build();
+        return client.find(
+                "ask for the state of container " + containerId,
+                () -> client.tasks().get(request).getProcess());
     }
 
     List<Process> list() {

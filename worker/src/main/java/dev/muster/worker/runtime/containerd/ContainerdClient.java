@@ -7,6 +7,7 @@ import dev.muster.containerd.diff.DiffGrpc;
 import dev.muster.containerd.events.EventsGrpc;
 import dev.muster.containerd.images.ImagesGrpc;
 import dev.muster.containerd.leases.LeasesGrpc;
+import dev.muster.containerd.snapshots.RemoveSnapshotRequest;
 import dev.muster.containerd.snapshots.SnapshotsGrpc;
 import dev.muster.containerd.tasks.TasksGrpc;
 import dev.muster.containerd.version.VersionGrpc;
@@ -28,6 +29,7 @@ import io.netty.channel.unix.DomainSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -37,6 +39,8 @@ import java.util.function.Supplier;
  * may never answer when a shim died. It reconnects automatically when containerd is back.
  */
 public final class ContainerdClient implements AutoCloseable {
+
+    public static final String SNAPSHOTTER = "overlayfs";
 
     /** Long enough for any single call on a busy machine, short enough that nothing waits for ever. */
     public static final Duration CALL_DEADLINE = Duration.ofSeconds(60);
@@ -157,17 +161,28 @@ public final class ContainerdClient implements AutoCloseable {
         }
     }
 
-    /** Like {@link #call}, for removals: NOT_FOUND is not an error. False if the object was already gone. */
-    public boolean callUnlessGone(String what, Supplier<?> call) {
+    /** Like {@link #call}, but empty if the call's object does not exist. */
+    public <T> Optional<T> find(String what, Supplier<T> call) {
         try {
-            var _ = call.get();
-            return true;
+            return Optional.of(call.get());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                return false;
+                return Optional.empty();
             }
             throw failure(what, e);
         }
+    }
+
+    /** Like {@link #call}, for removals: NOT_FOUND is not an error. False if the object was already gone. */
+    public boolean callUnlessGone(String what, Supplier<?> call) {
+        return find(what, call).isPresent();
+    }
+
+    /** Removes a snapshot, if it exists. */
+    public void removeSnapshot(String what, String key) {
+        var request =
+                RemoveSnapshotRequest.newBuilder().setSnapshotter(SNAPSHOTTER).setKey(key);
+        callUnlessGone(what, () -> snapshots().remove(request.build()));
     }
 
     /** Translates a failed call. */

@@ -1,6 +1,7 @@
 package dev.muster.worker.runtime.containerd;
 
 import com.google.protobuf.Timestamp;
+import dev.muster.api.container.Signals;
 import dev.muster.containerd.containers.Container;
 import dev.muster.containerd.tasks.Process;
 import dev.muster.containerd.tasks.Status;
@@ -42,11 +43,7 @@ import java.util.function.LongSupplier;
  */
 public final class ContainerdRuntime implements ContainerRuntime {
 
-    static final String SNAPSHOTTER = "overlayfs";
-
     private static final Path DEVICES = Path.of("/dev");
-
-    private static final int SIGKILL = 9;
 
     private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
 
@@ -229,7 +226,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     private void release(String containerId) {
         if (!tasks.delete(containerId)) {
-            kill(containerId, SIGKILL, true);
+            kill(containerId, Signals.SIGKILL, true);
             awaitEnd(containerId);
             if (!tasks.delete(containerId)) {
                 throw new RuntimeFailure(Kind.TIMEOUT, "container " + containerId + " was killed but does not end");

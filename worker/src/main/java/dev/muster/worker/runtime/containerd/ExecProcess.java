@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.containerd;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
+import dev.muster.api.container.Signals;
 import dev.muster.containerd.tasks.CloseIORequest;
 import dev.muster.containerd.tasks.DeleteProcessRequest;
 import dev.muster.containerd.tasks.ExecProcessRequest;
@@ -22,7 +23,7 @@ import java.util.function.LongSupplier;
 /** The containerd calls for one command in a container. Thread safe. */
 final class ExecProcess {
     private static final String PROCESS_TYPE = "types.containerd.io/opencontainers/runtime-spec/1/Process";
-    private static final int SIGKILL = 9;
+
     private static final Duration RECHECK = Duration.ofSeconds(2);
 
     private final ContainerdClient client;
@@ -112,7 +113,7 @@ final class ExecProcess {
                         .kill(KillRequest.newBuilder()
                                 .setContainerId(containerId)
                                 .setExecId(execId)
-                                .setSignal(SIGKILL)
+                                .setSignal(Signals.SIGKILL)
                                 .build()));
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Mounts images for inspection, each at its own mount point below one directory. Thread safe. */
-final class ImageRoots {
+public final class ImageRoots {
     private static final String LAYERS = "lowerdir=";
 
     private final Path directory;
@@ -35,10 +35,24 @@ final class ImageRoots {
     /**
      * Mounts an image; pass the result to {@link #unmount} afterwards.
      *
-     * @param mounts the snapshotter's mounts for a new container: an overlay, or a bind of a single directory
+     * @param mounts the snapshotter's mounts for a new container
      */
     Path mount(List<Mount> mounts) {
-        Mount mount = mounts.getFirst();
+        try {
+            Path place = Files.createTempDirectory(directory, "image-");
+            mountLayers(mounts.getFirst(), place);
+            return place;
+        } catch (IOException | MountFailure e) {
+            throw failure("cannot inspect the image", e);
+        }
+    }
+
+    /**
+     * Mounts a snapshot without its writable layer. Throws {@link MountFailure}.
+     *
+     * @param mount from the snapshotter: an overlay, or a bind of a single directory
+     */
+    public static void mountLayers(Mount mount, Path place) {
         List<Path> layers = new ArrayList<>();
         List<String> options = new ArrayList<>();
         if (mount.getType().equals("bind")) {
@@ -49,17 +63,15 @@ final class ImageRoots {
                 Stream.of(option.substring(LAYERS.length()).split(":", -1))
                         .map(Path::of)
                         .forEach(layers::add);
-            } else if (!option.startsWith("upperdir=") && !option.startsWith("workdir=")) {
+            } else if (!option.startsWith("upperdir=") && !option.startsWith("workdir=") && !option.equals("ro")) {
                 options.add(option);
             }
         }
-        try {
-            Path place = Files.createTempDirectory(directory, "image-");
-            LayerMount.mount(layers, layers.size() == 1 ? List.of() : options, place);
-            return place;
-        } catch (IOException | MountFailure e) {
-            throw failure("cannot inspect the image", e);
+        if (layers.isEmpty()) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.INTERNAL, "containerd gave a file system without layers: " + mount);
         }
+        LayerMount.mount(layers, options, place);
     }
 
     static void unmount(Path place) {

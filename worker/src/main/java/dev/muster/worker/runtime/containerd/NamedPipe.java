@@ -91,11 +91,12 @@ final class NamedPipe implements AutoCloseable {
                 keep(buffer, n);
             }
         } catch (IOException e) {
-            keep(("\n[output lost: " + e.getMessage() + "]").getBytes(StandardCharsets.UTF_8));
+            noteLoss(e);
         }
     }
 
-    private void keep(byte[] text) {
+    private void noteLoss(IOException e) {
+        byte[] text = ("\n[output lost: " + e.getMessage() + "]").getBytes(StandardCharsets.UTF_8);
         keep(text, text.length);
     }
 
@@ -118,7 +119,7 @@ final class NamedPipe implements AutoCloseable {
         try {
             held.close();
         } catch (IOException e) {
-            keep(("\n[output lost: " + e.getMessage() + "]").getBytes(StandardCharsets.UTF_8));
+            noteLoss(e);
         }
     }
 
@@ -149,7 +150,7 @@ final class NamedPipe implements AutoCloseable {
         try (RandomAccessFile both = new RandomAccessFile(path.toFile(), "rw")) {
             both.getFD();
         } catch (IOException e) {
-            keep(("\n[output lost: " + e.getMessage() + "]").getBytes(StandardCharsets.UTF_8));
+            noteLoss(e);
         }
     }
 }

@@ -30,7 +30,7 @@ public final class SnapshotSizes {
                 "look at file system " + layer,
                 () -> client.snapshots()
                         .stat(StatSnapshotRequest.newBuilder()
-                                .setSnapshotter(ContainerdRuntime.SNAPSHOTTER)
+                                .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                                 .setKey(layer)
                                 .build())
                         .getInfo()
@@ -45,7 +45,7 @@ public final class SnapshotSizes {
                         "measure file system " + layer,
                         () -> client.snapshots()
                                 .usage(UsageRequest.newBuilder()
-                                        .setSnapshotter(ContainerdRuntime.SNAPSHOTTER)
+                                        .setSnapshotter(ContainerdClient.SNAPSHOTTER)
                                         .setKey(layer)
                                         .build())
                                 .getSize()));
