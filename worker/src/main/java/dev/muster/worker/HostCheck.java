@@ -25,9 +25,9 @@ public final class HostCheck {
      */
     public static List<PreflightFinding> current(
             List<PreflightFinding> atStart, Optional<List<PreflightFinding>> closedFirewalls) {
-        var lasting = atStart.stream().filter(finding -> !UNTIL_NETWORK_OPENS.contains(finding.check()));
+        var remaining = atStart.stream().filter(finding -> !UNTIL_NETWORK_OPENS.contains(finding.check()));
         return closedFirewalls
-                .map(closed -> Stream.concat(lasting, closed.stream()).toList())
+                .map(closed -> Stream.concat(remaining, closed.stream()).toList())
                 .orElse(atStart);
     }
 

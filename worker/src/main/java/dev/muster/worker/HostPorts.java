@@ -42,13 +42,13 @@ final class HostPorts {
         // TCP tables list listeners before the many connections. Most UDP sockets have no peer.
         var tcp = read(List.of("tcp", "tcp6"), TCP_LISTENS, true);
         var udp = read(List.of("udp", "udp6"), UDP_OPEN, false);
-        var lasting = udp.stream().filter(udpBefore::contains).toList();
+        var remaining = udp.stream().filter(udpBefore::contains).toList();
         udpBefore = Set.copyOf(udp);
         return description.toBuilder()
                 .clearTcpPorts()
                 .addAllTcpPorts(tcp)
                 .clearUdpPorts()
-                .addAllUdpPorts(lasting)
+                .addAllUdpPorts(remaining)
                 .build();
     }
 

@@ -110,7 +110,7 @@ public final class WorkerNode implements AutoCloseable {
         this.agent = newAgent();
         this.housekeeping =
                 ImageHousekeeping.start(images, containers, () -> controllers().tasks());
-        this.userImages = images.byHand(config.dataDir().resolve("uploads"), housekeeping::inUse);
+        this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);
     }
 
     /**

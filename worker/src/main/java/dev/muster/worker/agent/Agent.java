@@ -125,7 +125,7 @@ public final class Agent implements AutoCloseable {
 
     /** Sets up the node's egress network even outside a cluster: stand-alone containers need it. */
     public void needNetwork() {
-        applier.settingsUnlessTold(
+        applier.defaultSettings(
                 new AssignmentApplier.NetworkSettings(OverlayConfig.ALONE, OverlayConfig.UNUSED_VXLAN_PORT));
     }
 
@@ -141,7 +141,7 @@ public final class Agent implements AutoCloseable {
                     outbox,
                     logs,
                     calls,
-                    node.networks().wishes(),
+                    node.networks().attachments(),
                     node.journal(),
                     () -> description.get().toBuilder()
                             .addAllProblems(applier.problems())
@@ -219,7 +219,7 @@ public final class Agent implements AutoCloseable {
 
     /** After closing, forcibly removes the remains of all tasks; returns the tasks that could not be removed. */
     public Set<String> removeEverything() throws InterruptedException {
-        return new TaskControllers(node, listener).removeStrangers();
+        return new TaskControllers(node, listener).removeOrphans();
     }
 
     /** Runs a command in a local container for a client on this host. */

@@ -84,7 +84,7 @@ final class AgentSession {
 
     /** Something that runs until it fails or is interrupted. */
     @FunctionalInterface
-    private interface Duty {
+    private interface Loop {
         void run() throws InterruptedException;
     }
 
@@ -93,16 +93,16 @@ final class AgentSession {
         try (var stream = link.session(request)) {
             var first = register(stream);
             var sessionId = first.getSessionId();
-            heard(first.getHeartbeatPeriod());
+            shortenPeriod(first.getHeartbeatPeriod());
             owner.registered(sessionId, first);
-            duty("session", () -> followSession(stream));
-            duty("heartbeat", () -> beat(sessionId, request.getDescription()));
-            duty("usage", this::measure);
-            duty("assignments", () -> followAssignments(sessionId));
-            duty("statuses", () -> sendStatuses(sessionId));
-            duty("attachments", () -> sendWishes(sessionId, first.getNode()));
-            duty("calls", () -> followCalls(sessionId));
-            duty("subscriptions", () -> followSubscriptions(sessionId));
+            loop("session", () -> followSession(stream));
+            loop("heartbeat", () -> sendHeartbeats(sessionId, request.getDescription()));
+            loop("usage", this::measure);
+            loop("assignments", () -> followAssignments(sessionId));
+            loop("statuses", () -> sendStatuses(sessionId));
+            loop("attachments", () -> sendAttachments(sessionId, first.getNode()));
+            loop("calls", () -> followCalls(sessionId));
+            loop("subscriptions", () -> followSubscriptions(sessionId));
             over.await();
         } finally {
             link.close();
@@ -124,10 +124,10 @@ final class AgentSession {
         }
     }
 
-    private void duty(String name, Duty duty) {
+    private void loop(String name, Loop loop) {
         threads.add(Thread.ofVirtual().name("agent-" + name).start(() -> {
             try {
-                duty.run();
+                loop.run();
                 end(new LinkFailure("manager " + link.address() + " ended the " + name));
             } catch (InterruptedException e) {
                 end(new LinkFailure("the session was ended"));
@@ -146,9 +146,9 @@ final class AgentSession {
      * Applies a changed heartbeat period if it is shorter. A longer period applies only when it comes in a heartbeat
      * response: until the next heartbeat, the manager still uses the period that was valid at the last one.
      */
-    private void heard(com.google.protobuf.Duration told) {
+    private void shortenPeriod(com.google.protobuf.Duration announced) {
         var current = period;
-        var now = Durations.positive(told, current);
+        var now = Durations.positive(announced, current);
         period = now.compareTo(current) < 0 ? now : current;
     }
 
@@ -156,7 +156,7 @@ final class AgentSession {
         try {
             while (true) {
                 var message = stream.take();
-                heard(message.getHeartbeatPeriod());
+                shortenPeriod(message.getHeartbeatPeriod());
                 owner.changed(message);
             }
         } catch (LinkFailure e) {
@@ -164,7 +164,7 @@ final class AgentSession {
         }
     }
 
-    private void beat(String sessionId, NodeDescription registered) throws InterruptedException {
+    private void sendHeartbeats(String sessionId, NodeDescription registered) throws InterruptedException {
         var sent = registered;
         long sinceDescribed = DESCRIPTION_PAUSE.toNanos();
         while (true) {
@@ -283,8 +283,8 @@ final class AgentSession {
         }
     }
 
-    private void sendWishes(String sessionId, Node stored) throws InterruptedException {
-        parts.wishes().tell(stored.getContainersCount() > 0, wanted -> {
+    private void sendAttachments(String sessionId, Node stored) throws InterruptedException {
+        parts.attachments().report(stored.getContainersCount() > 0, wanted -> {
             var request =
                     AttachContainersRequest.newBuilder().setSessionId(sessionId).addAllWanted(wanted);
             return link.attachContainers(request.build(), CALL_TIMEOUT).getAnswersList();

@@ -55,7 +55,7 @@ final class AssignmentApplier implements AutoCloseable {
     private final TaskNetworks networks;
     private final NetworkFactory factory;
     private final Runnable tasksChanged;
-    private final LastFailure setback =
+    private final LastFailure lastFailure =
             new LastFailure(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
     private final StateLock lock = new StateLock();
 
@@ -117,7 +117,7 @@ final class AssignmentApplier implements AutoCloseable {
     }
 
     /** Sets the network settings that apply until a manager sends others. */
-    void settingsUnlessTold(NetworkSettings settings) {
+    void defaultSettings(NetworkSettings settings) {
         try (var _ = lock.hold()) {
             if (wantedSettings.isEmpty()) {
                 settings(Optional.of(settings), defaultLogDriver);
@@ -206,12 +206,12 @@ final class AssignmentApplier implements AutoCloseable {
             program(now.set());
             now.acknowledgement().applied(now.generation());
             if (cleanUpDue) {
-                cleanUpDue = !controllers.removeStrangers().isEmpty();
+                cleanUpDue = !controllers.removeOrphans().isEmpty();
             }
-            setback.clear();
+            lastFailure.clear();
             return !cleanUpDue;
         } catch (RuntimeException e) {
-            complain(e);
+            logFailure(e);
             retry(now);
             return false;
         } catch (InterruptedException e) {
@@ -292,18 +292,18 @@ final class AssignmentApplier implements AutoCloseable {
         programmed = set;
     }
 
-    private void complain(RuntimeException failure) {
+    private void logFailure(RuntimeException failure) {
         if (failure instanceof OverlayException && !networks.problems().isEmpty()) {
             // The network says more exactly what has failed.
-            setback.clear();
+            lastFailure.clear();
         } else {
-            setback.report(String.valueOf(failure.getMessage()));
+            lastFailure.report(String.valueOf(failure.getMessage()));
         }
     }
 
     /** What this node cannot apply at the moment, within the size that managers keep. Any thread. */
     List<NodeProblem> problems() {
-        return Stream.of(setback.problem().stream().toList(), networks.problems(), controllers.problems())
+        return Stream.of(lastFailure.problem().stream().toList(), networks.problems(), controllers.problems())
                 .flatMap(List::stream)
                 .limit(MAX_PROBLEMS)
                 .map(problem -> problem.toBuilder()

@@ -66,23 +66,23 @@ final class ExecServer {
         try {
             var id = TaskNames.containerId(order.getTask());
             var task = tasks.apply(id);
-            var told = task.map(found -> new ContainerEvents(events, found));
+            var publisher = task.map(found -> new ContainerEvents(events, found));
             Map<String, String> attributes = new HashMap<>();
             if (!order.getExecId().isEmpty()) {
                 attributes.put("execID", order.getExecId());
             }
             // Without the arguments, which may hold passwords: viewers see events too.
-            told.ifPresent(one -> one.tell("exec_create: " + order.getCommand(0), attributes));
+            publisher.ifPresent(one -> one.publish("exec_create: " + order.getCommand(0), attributes));
             try (var command = runtime.begin(id, command(order, task), order.getInput())) {
                 manager.send(ExecOutput.newBuilder()
                         .setStarted(ExecStarted.newBuilder()
                                 .setTaskId(order.getTask())
                                 .setPid(command.pid()))
                         .build());
-                told.ifPresent(one -> one.tell("exec_start: " + order.getCommand(0), attributes));
+                publisher.ifPresent(one -> one.publish("exec_start: " + order.getCommand(0), attributes));
                 var end = new ExecStreams(command, manager, order, nanoClock).run();
                 attributes.put("exitCode", Integer.toString(end.getExitCode()));
-                told.ifPresent(one -> one.tell("exec_die", attributes));
+                publisher.ifPresent(one -> one.publish("exec_die", attributes));
                 return end;
             }
         } catch (RuntimeFailure e) {

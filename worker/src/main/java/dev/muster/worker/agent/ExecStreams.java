@@ -40,7 +40,7 @@ final class ExecStreams {
     private volatile boolean gone;
 
     /** The client has detached, and the command keeps running without it. */
-    private volatile boolean alone;
+    private volatile boolean detached;
 
     ExecStreams(
             RunningCommand command,
@@ -64,18 +64,18 @@ final class ExecStreams {
      * @throws IOException if the client has disconnected
      */
     ExecEnd run() throws IOException, InterruptedException {
-        start("output", () -> say(command.output(), ExecOutput.newBuilder()::setStdout));
-        start("errors", () -> say(command.errors(), ExecOutput.newBuilder()::setStderr));
-        start("input", this::hear);
+        start("output", () -> sendOutput(command.output(), ExecOutput.newBuilder()::setStdout));
+        start("errors", () -> sendOutput(command.errors(), ExecOutput.newBuilder()::setStderr));
+        start("input", this::receiveInput);
         while (true) {
             var code = command.await(KEEP_ALIVE);
             if (code.isPresent()) {
                 return ExecEnd.newBuilder().setExitCode(code.get()).build();
             }
-            if (gone && !alone) {
+            if (gone && !detached) {
                 throw new IOException("the command's client has disconnected");
             }
-            if (!alone
+            if (!detached
                     && idle.isPresent()
                     && nanoClock.getAsLong() - inputNanos >= idle.get().toNanos()) {
                 return ExecEnd.newBuilder()
@@ -93,10 +93,10 @@ final class ExecStreams {
                 manager.send(ExecOutput.getDefaultInstance());
             }
         } catch (IOException e) {
-            if (!alone) {
+            if (!detached) {
                 throw e;
             }
-            leave(e);
+            noteDisconnect(e);
         }
     }
 
@@ -108,16 +108,16 @@ final class ExecStreams {
                 .start(work);
     }
 
-    private void say(InputStream stream, Function<ByteString, ExecOutput.Builder> message) {
+    private void sendOutput(InputStream stream, Function<ByteString, ExecOutput.Builder> message) {
         byte[] piece = new byte[PIECE_BYTES];
         try {
             for (int n = stream.read(piece); n >= 0; n = stream.read(piece)) {
-                if (!gone && !alone) {
+                if (!gone && !detached) {
                     manager.send(message.apply(ByteString.copyFrom(piece, 0, n)).build());
                 }
             }
         } catch (IOException e) {
-            leave(e);
+            noteDisconnect(e);
             drop(stream);
         }
     }
@@ -131,16 +131,16 @@ final class ExecStreams {
         }
     }
 
-    private void hear() {
+    private void receiveInput() {
         try {
             var input = command.input();
             for (var message = manager.next(); message.isPresent(); message = manager.next()) {
                 inputNanos = nanoClock.getAsLong();
                 take(message.get(), input);
             }
-            leave(new IOException("the client has closed the connection"));
+            noteDisconnect(new IOException("the client has closed the connection"));
         } catch (IOException e) {
-            leave(e);
+            noteDisconnect(e);
         }
     }
 
@@ -151,7 +151,7 @@ final class ExecStreams {
                 case END_OF_DATA -> input.close();
                 case SIZE -> command.resize(screen(message.getSize()));
                 case LET_GO -> {
-                    alone = true;
+                    detached = true;
                     keepAlive();
                 }
                 case ORDER, VOLUMES, INPUT_NOT_SET ->
@@ -163,7 +163,7 @@ final class ExecStreams {
         }
     }
 
-    private void leave(IOException why) {
+    private void noteDisconnect(IOException why) {
         LOG.log(Level.DEBUG, "a command's client has disconnected: {0}", why.getMessage());
         gone = true;
     }

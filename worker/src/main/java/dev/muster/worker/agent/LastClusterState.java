@@ -19,7 +19,7 @@ final class LastClusterState {
     private KnownTables known = KnownTables.NONE;
 
     /** Whether the tables have matched the managers' tables after every update. */
-    private boolean sound = true;
+    private boolean consistent = true;
 
     /** Restores the state from the journal. */
     synchronized AssignmentSet remember(List<AssignmentsMessage> messages, Optional<SessionMessage> last) {
@@ -34,7 +34,7 @@ final class LastClusterState {
 
     /** The tables that a manager need not send again. */
     synchronized List<KnownTable> known() {
-        known = sound ? KnownTables.of(assignments.tableRows()) : KnownTables.NONE;
+        known = consistent ? KnownTables.of(assignments.tableRows()) : KnownTables.NONE;
         return known.messages();
     }
 
@@ -52,7 +52,7 @@ final class LastClusterState {
         newest = leadership;
         var whole = known.complete(messages);
         known = KnownTables.NONE;
-        sound &= whole.isPresent();
+        consistent &= whole.isPresent();
         assignments = assignments.apply(whole.orElseThrow(() ->
                 new LinkFailure("the manager's tables of networks differ from this node's: asking for all of them")));
         return Optional.of(assignments);

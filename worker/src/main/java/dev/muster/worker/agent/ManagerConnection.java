@@ -44,7 +44,7 @@ final class ManagerConnection implements AgentSession.Owner {
             StatusOutbox outbox,
             LogShipper logs,
             CallServer calls,
-            RequiredAttachments wishes,
+            RequiredAttachments attachments,
             Journal journal,
             Supplier<NodeDescription> description,
             Supplier<NodeUsage> usage,
@@ -109,13 +109,13 @@ final class ManagerConnection implements AgentSession.Owner {
                 return backoff.beforeFollowing();
             }
             if (e.removed()) {
-                letGo();
+                endTasks();
             }
             if (e.refused()) {
                 listener.refused(String.valueOf(e.getMessage()));
                 backoff.slowDown();
             }
-            complain(e);
+            logFailure(e);
             var pause = e.electing() ? backoff.pause(Backoff.ELECTION) : backoff.pause();
             // When sessions keep failing, the pause between them grows.
             return lost && pause.compareTo(Backoff.AFTER_LOSS) < 0 ? backoff.afterLoss() : pause;
@@ -162,7 +162,7 @@ final class ManagerConnection implements AgentSession.Owner {
     }
 
     /** Ends this node's tasks. The managers have reassigned them, so they would otherwise run twice. */
-    private void letGo() {
+    private void endTasks() {
         parts.memory().forget().ifPresent(nothing -> {
             LOG.log(Level.WARNING, "this node was removed from its cluster: its tasks end");
             parts.applier()
@@ -176,7 +176,7 @@ final class ManagerConnection implements AgentSession.Owner {
                 && parts.nanoClock().getAsLong() - registeredNanos > Backoff.MAX_DURATION.toNanos();
     }
 
-    private void complain(LinkFailure failure) {
+    private void logFailure(LinkFailure failure) {
         var reason = String.valueOf(failure.getMessage());
         if (!reason.equals(lastReason)) {
             lastReason = reason;
@@ -210,7 +210,7 @@ final class ManagerConnection implements AgentSession.Owner {
         if (!now.equals(before)) {
             parts.journal().saveSession(now);
         }
-        tell(before, now);
+        notifyListener(before, now);
     }
 
     /** The message to store for the next process, with the address that the networks actually use. */
@@ -229,7 +229,7 @@ final class ManagerConnection implements AgentSession.Owner {
                 : Optional.of(new NetworkSettings(address, session.getDataPathPort()));
     }
 
-    private void tell(SessionMessage before, SessionMessage now) {
+    private void notifyListener(SessionMessage before, SessionMessage now) {
         if (!now.getManagersList().isEmpty()) {
             directory.learn(addresses(now.getManagersList()));
             if (!now.getManagersList().equals(before.getManagersList())) {

@@ -139,7 +139,7 @@ final class RelayedExchange implements Exchange {
     @Override
     public OutputStream stream(int status, String contentType) throws IOException {
         begin(status, contentType, ResponseHead.Form.STREAM, ByteString.EMPTY);
-        return new Saying();
+        return new ResponseBody();
     }
 
     @Override
@@ -147,7 +147,7 @@ final class RelayedExchange implements Exchange {
         // Everything after the body belongs to the two-way stream.
         body.transferTo(OutputStream.nullOutputStream());
         begin(200, contentType, ResponseHead.Form.CONNECTION, ByteString.EMPTY);
-        return new Duplex(new RequestBody(), new Saying(), () -> {});
+        return new Duplex(new RequestBody(), new ResponseBody(), () -> {});
     }
 
     private void begin(int status, String contentType, ResponseHead.Form form, ByteString whole) throws IOException {
@@ -233,7 +233,7 @@ final class RelayedExchange implements Exchange {
     }
 
     /** The data that the container's side sends. */
-    private final class Saying extends OutputStream {
+    private final class ResponseBody extends OutputStream {
         @Override
         public void write(int one) throws IOException {
             write(new byte[] {(byte) one}, 0, 1);

@@ -25,7 +25,7 @@ final class StatusOutbox {
      * The delay for intermediate states, which nothing waits for; users still see them, only later. It is longer than
      * most starts take, so managers get one update per start.
      */
-    static final Duration MOMENT = Duration.ofMillis(500);
+    static final Duration INTERMEDIATE_DELAY = Duration.ofMillis(500);
 
     private final StateLock lock = new StateLock();
     private final Map<String, Waiting> pending = new LinkedHashMap<>();
@@ -43,10 +43,10 @@ final class StatusOutbox {
 
     void offer(String taskId, TaskStatus status) {
         try (var _ = lock.hold()) {
-            long moment = nanoTime.getAsLong() + (passing(status) ? MOMENT.toNanos() : 0);
-            due = pending.isEmpty() ? moment : earlier(due, moment);
+            long deadline = nanoTime.getAsLong() + (isIntermediate(status) ? INTERMEDIATE_DELAY.toNanos() : 0);
+            due = pending.isEmpty() ? deadline : earlier(due, deadline);
             // A task that is already waiting keeps its place.
-            pending.put(taskId, new Waiting(status, moment));
+            pending.put(taskId, new Waiting(status, deadline));
             lock.signalAll();
         }
     }
@@ -80,7 +80,7 @@ final class StatusOutbox {
     }
 
     /** Whether the state is intermediate: the task neither runs nor has ended. */
-    private static boolean passing(TaskStatus status) {
+    private static boolean isIntermediate(TaskStatus status) {
         return TaskStates.before(status.getState(), TaskState.TASK_RUNNING);
     }
 

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  */
 public final class Containers {
     /** The timeout of a single wait for a container's end. The wait is then repeated. */
-    private static final Duration TURN = Duration.ofHours(1);
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     /** Lists show this many characters of an id. */
     private static final int SHOWN = 12;
@@ -238,7 +238,7 @@ public final class Containers {
      */
     public Optional<TaskContainer> find(String reference) {
         var tasks = tasks();
-        return exact(reference).or(() -> best(tasks, reference)).or(() -> begun(tasks, reference));
+        return exact(reference).or(() -> best(tasks, reference)).or(() -> withPrefix(tasks, reference));
     }
 
     /** Finds a container only by a reference that is unique in the cluster: a full name, or at least a short id. */
@@ -248,7 +248,7 @@ public final class Containers {
                 .filter(task -> TaskNames.containerName(task.task()).equals(Standalones.bare(reference)))
                 .findFirst()
                 .flatMap(this::container)
-                .or(() -> reference.length() < SHOWN ? Optional.empty() : begun(tasks, reference));
+                .or(() -> reference.length() < SHOWN ? Optional.empty() : withPrefix(tasks, reference));
     }
 
     private Optional<TaskContainer> container(AssignedTask task) {
@@ -266,17 +266,17 @@ public final class Containers {
                         .thenComparing(TaskContainer::createdAt, Comparator.reverseOrder()));
     }
 
-    private Optional<TaskContainer> begun(List<AssignedTask> tasks, String beginning) {
+    private Optional<TaskContainer> withPrefix(List<AssignedTask> tasks, String prefix) {
         var found = tasks.stream()
-                .filter(task -> !beginning.isEmpty()
-                        && (TaskNames.containerId(task.id()).startsWith(beginning)
-                                || task.id().equals(beginning)
-                                || (standalone(task.id()).isEmpty() && task.id().startsWith(beginning))))
+                .filter(task -> !prefix.isEmpty()
+                        && (TaskNames.containerId(task.id()).startsWith(prefix)
+                                || task.id().equals(prefix)
+                                || (standalone(task.id()).isEmpty() && task.id().startsWith(prefix))))
                 .map(this::container)
                 .flatMap(Optional::stream)
                 .toList();
         if (found.size() > 1) {
-            throw new ContainerFailure(Kind.INVALID, "Multiple IDs found with provided prefix: " + beginning);
+            throw new ContainerFailure(Kind.INVALID, "Multiple IDs found with provided prefix: " + prefix);
         }
         return found.stream().findFirst();
     }
@@ -312,7 +312,7 @@ public final class Containers {
     public void kill(TaskContainer container, String signal) throws InterruptedException {
         int number = signal(signal.isEmpty() ? "KILL" : signal);
         if (container.runs()) {
-            events(container).tell("kill", Map.of("signal", Integer.toString(number)));
+            events(container).publish("kill", Map.of("signal", Integer.toString(number)));
         }
         var own = standalone(container);
         boolean reached = own.isPresent()
@@ -376,7 +376,7 @@ public final class Containers {
     public int await(TaskContainer container) throws InterruptedException {
         while (container.state() != TaskContainer.State.EXITED) {
             try {
-                var exit = node.runtime().await(container.id(), TURN).map(ContainerExit::exitCode);
+                var exit = node.runtime().await(container.id(), MAX_WAIT).map(ContainerExit::exitCode);
                 if (exit.isPresent()) {
                     return exit.get();
                 }

@@ -42,15 +42,15 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
         try {
             var process = new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();
-            String said;
+            String text;
             try (InputStream output = process.getInputStream()) {
-                said = new String(output.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+                text = new String(output.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
             }
             if (process.waitFor() != 0) {
                 throw new ContainerFailure(
-                        Kind.INVALID, "ps: " + said.lines().findFirst().orElse("it does not answer"));
+                        Kind.INVALID, "ps: " + text.lines().findFirst().orElse("it does not answer"));
             }
-            return said;
+            return text;
         } catch (IOException e) {
             throw new ContainerFailure(Kind.UNSUPPORTED, "this host has no ps: install procps");
         } catch (InterruptedException e) {
@@ -60,8 +60,8 @@ public record ProcessTable(List<String> titles, List<List<String>> processes) {
     }
 
     /** Keeps the lines of these processes. The last column may contain spaces. */
-    static ProcessTable parse(String said, Set<Integer> pids) {
-        var lines = said.lines().filter(line -> !line.isBlank()).toList();
+    static ProcessTable parse(String text, Set<Integer> pids) {
+        var lines = text.lines().filter(line -> !line.isBlank()).toList();
         var titles = lines.isEmpty() ? List.<String>of() : words(lines.getFirst(), Integer.MAX_VALUE);
         int number = titles.indexOf(NUMBER);
         if (number < 0) {

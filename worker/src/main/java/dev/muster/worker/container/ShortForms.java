@@ -23,12 +23,12 @@ final class ShortForms {
     /** @param mountsOf the mounts of another container, each volume with its name */
     static ContainerSpec expand(StandaloneSpec spec, Function<String, List<Mount>> mountsOf) {
         var container = spec.getContainer().toBuilder();
-        var weak = new ArrayList<Mount>();
-        spec.getVolumesFromList().forEach(from -> weak.addAll(borrowed(from, mountsOf)));
+        var overridable = new ArrayList<Mount>();
+        spec.getVolumesFromList().forEach(from -> overridable.addAll(borrowed(from, mountsOf)));
         for (var text : spec.getBindsList()) {
             var mount = bind(text);
             if (mount.getSource().isEmpty()) {
-                weak.add(mount);
+                overridable.add(mount);
             } else {
                 container.addMounts(mount);
             }
@@ -37,13 +37,13 @@ final class ShortForms {
         if (spec.getShmSize() != 0) {
             var shared = tmpfs("/dev/shm", "mode=1777").toBuilder();
             shared.getTmpfsBuilder().setSizeBytes(spec.getShmSize());
-            weak.add(shared.build());
+            overridable.add(shared.build());
         }
         // Any other mount at the same target takes precedence over these.
         var taken = container.getMountsList().stream()
                 .map(ShortForms::place)
                 .collect(Collectors.toCollection(HashSet::new));
-        for (var mount : weak) {
+        for (var mount : overridable) {
             if (taken.add(place(mount))) {
                 container.addMounts(mount);
             }

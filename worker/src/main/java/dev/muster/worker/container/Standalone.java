@@ -288,7 +288,7 @@ public final class Standalone {
                 parts.records().delete(now().getKey());
                 state = state.asRemoved();
                 all.forget(this);
-                work().events().tell("destroy");
+                work().events().publish("destroy");
             }
         }
     }

@@ -28,7 +28,7 @@ public record StandaloneChanges(Standalone container) {
                 work.parts().kept().limit(work.id(), spec.getLimits());
             }
             container.save(next);
-            work.events().tell("update");
+            work.events().publish("update");
         }
     }
 
@@ -117,9 +117,9 @@ public record StandaloneChanges(Standalone container) {
     }
 
     /** The index of a network among the container's networks. Either may be given by name or by id. */
-    private OptionalInt position(String reference, Set<String> told) {
+    private OptionalInt position(String reference, Set<String> given) {
         var assigned = container.work().assigned();
-        var names = new HashSet<>(told);
+        var names = new HashSet<>(given);
         names.add(PredefinedNetwork.of(reference).map(PredefinedNetwork::id).orElse(reference));
         for (var known : assigned.networks().values()) {
             var both = List.of(

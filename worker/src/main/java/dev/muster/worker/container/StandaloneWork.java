@@ -101,7 +101,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
 
     PersistentOutput output() {
         var driver = now.getSpec().getLogDriver();
-        return parts.logs().lasting(id(), driver, () -> steps().logOrigin(driver, image()));
+        return parts.logs().persistent(id(), driver, () -> steps().logOrigin(driver, image()));
     }
 
     private ImageHandle image() {
@@ -176,7 +176,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     void keepAttachments() {
         parts.node()
                 .networks()
-                .wishes()
+                .attachments()
                 .set(
                         run(),
                         now.getPlacesList().stream()
@@ -222,7 +222,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     void release() {
         parts.kept().release(id());
         steps().release();
-        parts.node().networks().wishes().set(run(), List.of());
+        parts.node().networks().attachments().set(run(), List.of());
     }
 
     /**

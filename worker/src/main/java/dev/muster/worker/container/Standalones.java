@@ -108,7 +108,7 @@ public final class Standalones implements AutoCloseable {
             byKey.put(key, one);
             one.save(made);
             one.work().make();
-            one.work().events().tell("create");
+            one.work().events().publish("create");
             one.begin();
         } catch (RuntimeException e) {
             one.remove(false, true);
@@ -172,7 +172,7 @@ public final class Standalones implements AutoCloseable {
                 names.remove(one.now().getSpec().getName().equals(old) ? bare(name) : old);
             }
             one.work().keepAttachments();
-            one.work().events().tell("rename", Map.of("oldName", "/" + old));
+            one.work().events().publish("rename", Map.of("oldName", "/" + old));
         }
     }
 

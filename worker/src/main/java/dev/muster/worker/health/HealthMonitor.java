@@ -113,7 +113,7 @@ public final class HealthMonitor implements AutoCloseable {
 
     private void finished(HealthWatch watch, HealthWatch.Outcome outcome, java.time.Instant start, long startNanos) {
         HealthState state;
-        boolean tell;
+        boolean changed;
         try (var _ = lock.hold()) {
             watch.underWay = false;
             watch.probing = null;
@@ -121,15 +121,16 @@ public final class HealthMonitor implements AutoCloseable {
                 return;
             }
             long now = nanoClock.getAsLong();
-            tell = watch.finished(outcome, start, clock.instant(), Duration.ofNanos(startNanos - watch.startedNanos));
+            changed =
+                    watch.finished(outcome, start, clock.instant(), Duration.ofNanos(startNanos - watch.startedNanos));
             state = watch.state;
             watch.dueNanos = now
                     + state.delay(Duration.ofNanos(now - watch.startedNanos), watch.check)
                             .toNanos();
             lock.signalAll();
         }
-        if (tell) {
-            watch.tell(state);
+        if (changed) {
+            watch.notifyListener(state);
         }
     }
 

@@ -109,7 +109,7 @@ public final class HealthWatch implements AutoCloseable {
         return state.phase() != before.phase();
     }
 
-    void tell(HealthState changed) {
+    void notifyListener(HealthState changed) {
         listener.changed(changed);
     }
 

@@ -15,10 +15,10 @@ public record ProbeRecord(Instant start, Instant end, int exitCode, String outpu
 
     /** A one-line summary for users. */
     public String inShort() {
-        var said = ShownText.line(output.strip());
-        if (said.isEmpty()) {
+        var line = ShownText.line(output.strip());
+        if (line.isEmpty()) {
             return "its health check ended with code " + exitCode + " and no output";
         }
-        return said.length() <= SHOWN ? said : "…" + said.substring(said.length() - SHOWN);
+        return line.length() <= SHOWN ? line : "…" + line.substring(line.length() - SHOWN);
     }
 }

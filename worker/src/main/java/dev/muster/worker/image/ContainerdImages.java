@@ -77,7 +77,7 @@ public final class ContainerdImages implements ImageService {
      * @param uploads directory for incoming archives, on a disk with enough space for them
      * @param inUse names, with digest, of the images that containers and tasks of this node need
      */
-    public UserImages byHand(Path uploads, Supplier<Set<String>> inUse) {
+    public UserImages forUsers(Path uploads, Supplier<Set<String>> inUse) {
         Upload.clear(uploads);
         var parts = new ImageParts(client, registries, store, records, intake, node, known);
         return new UserImages(
@@ -223,7 +223,8 @@ public final class ContainerdImages implements ImageService {
      * Pulls the image that the name currently refers to, with everything needed to save and push it. The image is kept
      * as long as the name refers to it.
      */
-    PulledImage pullByHand(ImageReference ref, String registryAuth, PullProgress progress) throws InterruptedException {
+    PulledImage pullForUser(ImageReference ref, String registryAuth, PullProgress progress)
+            throws InterruptedException {
         RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.PULL);
         ImageReference pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
         String name = ref.digest().isPresent() ? ref.name() + "@" + ref.digest().get() : ref.toString();

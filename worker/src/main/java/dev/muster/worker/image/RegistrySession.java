@@ -92,7 +92,7 @@ final class RegistrySession {
         // Content fetched by digest is verified, whatever its source. The answer for a tag is trusted.
         boolean checked = path.indexOf(':') >= 0;
         var response =
-                RegistryRequests.follow(uri, checked, next -> admitted(next, Outgoing.question(method, headers)));
+                RegistryRequests.follow(uri, checked, next -> admitted(next, Outgoing.withoutBody(method, headers)));
         pauses.answered(endpoint.host() + " " + credentials);
         return response;
     }
@@ -103,7 +103,7 @@ final class RegistrySession {
             if (!isEndpoint(next)) {
                 throw new IOException("it redirects to " + RegistryRequests.origin(next) + ": log in there");
             }
-            return admitted(next, Outgoing.question("GET", Map.of()));
+            return admitted(next, Outgoing.withoutBody("GET", Map.of()));
         });
     }
 
@@ -124,7 +124,7 @@ final class RegistrySession {
     /** A request without its address. */
     private record Outgoing(
             String method, Map<String, String> headers, Duration atMost, Supplier<HttpRequest.BodyPublisher> body) {
-        static Outgoing question(String method, Map<String, String> headers) {
+        static Outgoing withoutBody(String method, Map<String, String> headers) {
             return new Outgoing(method, headers, ANSWER_LIMIT, HttpRequest.BodyPublishers::noBody);
         }
     }
@@ -134,16 +134,16 @@ final class RegistrySession {
         RegistryAuthorization authorization = byOrigin.computeIfAbsent(
                 RegistryRequests.origin(uri),
                 _ -> new RegistryAuthorization(requests, credentials(uri), repository, purpose));
-        boolean overtaken = true;
+        boolean renewed = true;
         while (true) {
             Optional<String> before = authorization.header();
             HttpResponse<InputStream> response = sendOnce(uri, outgoing, before);
-            if (response.statusCode() != 401 || !overtaken) {
+            if (response.statusCode() != 401 || !renewed) {
                 return response;
             }
-            overtaken = !authorization.header().equals(before);
+            renewed = !authorization.header().equals(before);
             try {
-                if (!overtaken && !authorization.answer(response)) {
+                if (!renewed && !authorization.answer(response)) {
                     return response;
                 }
             } catch (IOException | InterruptedException e) {

@@ -129,7 +129,7 @@ public final class UserImages {
     public PulledImage pull(ImageReference ref, String platform, String registryAuth, PullProgress progress)
             throws InterruptedException {
         checkPlatform(platform);
-        return images.pullByHand(ref, registryAuth, progress);
+        return images.pullForUser(ref, registryAuth, progress);
     }
 
     /** All tags that the registry has in a repository. */

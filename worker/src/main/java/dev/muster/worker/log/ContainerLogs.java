@@ -24,7 +24,7 @@ public interface ContainerLogs extends LogReader, AutoCloseable {
      * Reports why lines do not reach the container's log server, now and at each change; an empty text if there is no
      * problem.
      */
-    void watch(String containerId, Consumer<String> trouble);
+    void watch(String containerId, Consumer<String> problem);
 
     /** A path that always leads to the file with the newest lines; empty unless the driver is json-file. */
     Optional<Path> file(String containerId);

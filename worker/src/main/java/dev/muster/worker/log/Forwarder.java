@@ -39,13 +39,13 @@ final class Forwarder implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("log-forwarder").unstarted(this::run);
     private final CountDownLatch closed = new CountDownLatch(1);
     private Consumer<String> watcher = _ -> {};
-    private String trouble = "";
+    private String problem = "";
 
     // Used only by the forwarder's thread.
     private Duration pause;
     private String failure = "";
-    private long toldDropped;
-    private long toldAtNanos;
+    private long reportedDropped;
+    private long reportedAtNanos;
 
     /** @param firstPause after a failure; it doubles with each further one */
     Forwarder(
@@ -75,13 +75,13 @@ final class Forwarder implements AutoCloseable {
     /** Reports the current problem, now and at each change; an empty text if there is none. */
     synchronized void watch(Consumer<String> next) {
         watcher = next;
-        next.accept(trouble);
+        next.accept(problem);
     }
 
     private void run() {
         try {
             while (true) {
-                tell(failure);
+                report(failure);
                 var extent = log.extent();
                 if (backlog.isEmpty()) {
                     log.awaitOther(extent, BETWEEN_COUNTS_NANOS);
@@ -102,7 +102,7 @@ final class Forwarder implements AutoCloseable {
             deliver(connection);
         } catch (IOException | RuntimeException e) {
             backlog.rewind();
-            tell("cannot deliver logs to " + target.address() + ": "
+            report("cannot deliver logs to " + target.address() + ": "
                     + (e instanceof UnknownHostException ? "no such host" : e.getMessage()));
             if (closed.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new InterruptedException();
@@ -171,25 +171,27 @@ final class Forwarder implements AutoCloseable {
             log.deleteBefore(LogFiles.generation(position));
         }
         pause = firstPause;
-        tell("");
+        report("");
     }
 
-    private synchronized void tell(String now) {
-        if (toldDropped == 0 || !now.equals(failure) || nanos.getAsLong() - toldAtNanos >= BETWEEN_COUNTS_NANOS) {
-            toldDropped = backlog.dropped();
-            toldAtNanos = nanos.getAsLong();
+    private synchronized void report(String now) {
+        if (reportedDropped == 0
+                || !now.equals(failure)
+                || nanos.getAsLong() - reportedAtNanos >= BETWEEN_COUNTS_NANOS) {
+            reportedDropped = backlog.dropped();
+            reportedAtNanos = nanos.getAsLong();
         }
         failure = now;
-        var text = toldDropped == 0
+        var text = reportedDropped == 0
                 ? now
                 : String.format(
                         Locale.US,
                         "%s%,d lines were not delivered to %s",
                         now.isEmpty() ? "" : now + "; ",
-                        toldDropped,
+                        reportedDropped,
                         target.address());
-        if (!text.equals(trouble)) {
-            trouble = text;
+        if (!text.equals(problem)) {
+            problem = text;
             LOG.log(
                     text.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
                     "container {0}: {1}",

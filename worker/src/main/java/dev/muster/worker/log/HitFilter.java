@@ -16,7 +16,7 @@ final class HitFilter {
     /** The most recent lines that are not near a match so far. */
     private final Deque<LogLine> held = new ArrayDeque<>();
 
-    private int owed;
+    private int remainingContext;
     private boolean leftOut;
 
     HitFilter(Optional<LogQuery.Search> search, LogFiles.Visitor out) {
@@ -36,11 +36,11 @@ final class HitFilter {
                     return false;
                 }
             }
-            owed = wanted.around();
+            remainingContext = wanted.around();
             return pass(line, false);
         }
-        if (owed > 0) {
-            owed--;
+        if (remainingContext > 0) {
+            remainingContext--;
             return pass(line, true);
         }
         held.addLast(line);

@@ -51,10 +51,10 @@ public final class LogSpool implements ContainerLogs {
     private static final int MAX_RETAINED = 500;
 
     /** The number of bytes read from one stream per turn. */
-    static final int TURN_BYTES = 1 << 20;
+    static final int BATCH_BYTES = 1 << 20;
 
     /** The maximum delay of lines for followers. Halving it doubles the wakeups of a busy log. */
-    private static final Duration REST = Duration.ofMillis(20);
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
     /** The kernel may drop notifications when there are too many, so all spools are checked this often. */
     private static final Duration SWEEP = Duration.ofSeconds(5);
@@ -137,7 +137,7 @@ public final class LogSpool implements ContainerLogs {
      * The log of a container that runs several times, created if it is missing. With the driver none it serves attached
      * clients only.
      */
-    public PersistentOutput lasting(String containerId, Driver driver, Supplier<LogOrigin> origin) {
+    public PersistentOutput persistent(String containerId, Driver driver, Supplier<LogOrigin> origin) {
         try {
             if (!logs.containsKey(containerId)) {
                 make(containerId, LogRecipe.of(driver, origin.get()), true);
@@ -163,10 +163,10 @@ public final class LogSpool implements ContainerLogs {
     }
 
     @Override
-    public void watch(String containerId, Consumer<String> trouble) {
+    public void watch(String containerId, Consumer<String> problem) {
         Optional.ofNullable(logs.get(containerId))
                 .flatMap(deliveries::of)
-                .ifPresent(forwarder -> forwarder.watch(trouble));
+                .ifPresent(forwarder -> forwarder.watch(problem));
     }
 
     @Override
@@ -207,13 +207,13 @@ public final class LogSpool implements ContainerLogs {
                 for (WatchKey key = watch.poll(); key != null; key = watch.poll()) {
                     note(key, grown);
                 }
-                if (grown.isEmpty() || ++sinceSweep * REST.toMillis() > SWEEP.toMillis()) {
+                if (grown.isEmpty() || ++sinceSweep * PAUSE.toMillis() > SWEEP.toMillis()) {
                     grown.addAll(logs.keySet());
                     sinceSweep = 0;
-                    clearAway();
+                    eraseRemoved();
                 }
-                grown.removeIf(each -> !turn(each));
-                LockSupport.parkNanos(grown.isEmpty() ? REST.toNanos() : 0);
+                grown.removeIf(each -> !pump(each));
+                LockSupport.parkNanos(grown.isEmpty() ? PAUSE.toNanos() : 0);
             } catch (InterruptedException | ClosedWatchServiceException e) {
                 return;
             }
@@ -229,13 +229,13 @@ public final class LogSpool implements ContainerLogs {
     }
 
     /** True if the container's spool may hold more. */
-    private boolean turn(String containerId) {
+    private boolean pump(String containerId) {
         SpooledLog log = logs.get(containerId);
         if (log == null) {
             return false;
         }
         try {
-            return log.pump(TURN_BYTES);
+            return log.pump(BATCH_BYTES);
         } catch (IOException e) {
             // A full disk may get room again; the spool keeps what it can until then.
             LOG.log(
@@ -258,7 +258,7 @@ public final class LogSpool implements ContainerLogs {
         }
         try {
             // Include everything written so far, even if this spool's turn has not come yet.
-            while (turn(containerId) && !query.follow()) {
+            while (pump(containerId) && !query.follow()) {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
@@ -286,10 +286,10 @@ public final class LogSpool implements ContainerLogs {
     }
 
     /** Erases the logs of removed containers that are delivered, or have waited too long. */
-    private synchronized void clearAway() {
+    private synchronized void eraseRemoved() {
         removed.forEach((containerId, since) -> {
             var log = Optional.ofNullable(logs.get(containerId));
-            boolean delivered = !turn(containerId)
+            boolean delivered = !pump(containerId)
                     && log.map(one -> one.isPast(since)).orElse(true)
                     && log.flatMap(deliveries::of)
                             .map(forwarder -> forwarder.backlog().isEmpty())

@@ -74,10 +74,10 @@ final class SpoolStream {
     /**
      * Passes on the available output, up to about {@code budgetBytes}.
      *
-     * @param uncut gets each piece as it is read, with its length
+     * @param raw gets each piece as it is read, with its length
      * @return true if there may be more immediately
      */
-    boolean pump(int budgetBytes, Lines lines, Gap gap, ObjIntConsumer<byte[]> uncut) throws IOException {
+    boolean pump(int budgetBytes, Lines lines, Gap gap, ObjIntConsumer<byte[]> raw) throws IOException {
         int left = budgetBytes;
         while (left > 0 && !ended) {
             // The order matters: once the next segment or the end mark exists, the current segment no longer grows.
@@ -86,7 +86,7 @@ final class SpoolStream {
             byte[] buffer = read(Math.min(BUFFER_BYTES, budgetBytes));
             int count = buffer.length;
             if (count > 0) {
-                uncut.accept(buffer, count);
+                raw.accept(buffer, count);
                 cut(buffer, count, lines);
                 left -= count;
             } else if (next != NONE) {

@@ -151,14 +151,14 @@ final class SpooledLog implements AutoCloseable {
     void wake() throws IOException {
         boolean more = true;
         while (more) {
-            more = pump(LogSpool.TURN_BYTES);
+            more = pump(LogSpool.BATCH_BYTES);
         }
     }
 
     /** Taps the output from now until the end of this run, or of the next run if the container is not running. */
     OutputTap tap() throws IOException {
         try (var _ = lock.hold()) {
-            pump(LogSpool.TURN_BYTES);
+            pump(LogSpool.BATCH_BYTES);
             Files.writeString(
                     spoolOf(directory).resolve(HELD), ProcessHandle.current().pid() + "\n");
             var tap = new OutputTap(this);

@@ -33,12 +33,12 @@ public final class WrittenBytes {
         long due = dueNanos.get();
         long now = nanoTime.getAsLong();
         if (now - due >= 0 && dueNanos.compareAndSet(due, now + KEPT.toNanos())) {
-            Thread.ofVirtual().name("written-bytes").start(() -> look(containers));
+            Thread.ofVirtual().name("written-bytes").start(() -> measure(containers));
         }
         return known;
     }
 
-    private void look(Collection<String> containers) {
+    private void measure(Collection<String> containers) {
         var found = new HashMap<String, Long>();
         for (var container : containers) {
             try {

@@ -21,7 +21,7 @@ public final class CpuLimiter {
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private final Condition changed = lock.newCondition();
-    private final Set<Visit> inside = new HashSet<>();
+    private final Set<Permit> active = new HashSet<>();
 
     /**
      * @param width the limit for concurrent steps
@@ -35,21 +35,21 @@ public final class CpuLimiter {
     }
 
     /** One admitted step, until it is closed. */
-    public final class Visit implements AutoCloseable {
+    public final class Permit implements AutoCloseable {
         private final long sinceNanos = nanoClock.getAsLong();
 
-        private Visit() {}
+        private Permit() {}
 
         @Override
         public void close() {
-            leave();
+            release();
         }
 
         /** Makes room for another step. A second call does nothing. */
-        public void leave() {
+        public void release() {
             lock.lock();
             try {
-                if (inside.remove(this)) {
+                if (active.remove(this)) {
                     changed.signal();
                 }
             } finally {
@@ -59,7 +59,7 @@ public final class CpuLimiter {
     }
 
     /** Waits for room. */
-    public Visit enter() throws InterruptedException {
+    public Permit acquire() throws InterruptedException {
         lock.lockInterruptibly();
         try {
             long wait = nanosUntilRoom();
@@ -67,9 +67,9 @@ public final class CpuLimiter {
                 changed.awaitNanos(wait);
                 wait = nanosUntilRoom();
             }
-            var visit = new Visit();
-            inside.add(visit);
-            return visit;
+            var permit = new Permit();
+            active.add(permit);
+            return permit;
         } finally {
             lock.unlock();
         }
@@ -78,7 +78,7 @@ public final class CpuLimiter {
     /** Zero if there is room now; otherwise the time until there is room even if no step leaves. */
     private long nanosUntilRoom() {
         long now = nanoClock.getAsLong();
-        var left = inside.stream()
+        var left = active.stream()
                 .mapToLong(each -> countedNanos - (now - each.sinceNanos))
                 .filter(each -> each > 0)
                 .sorted()

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 
 /** Publishes the events of one container, with its name, image and labels. Any thread. */
 public record ContainerEvents(HostEvents events, AssignedTask assigned) {
-    public void tell(String action) {
-        tell(action, Map.of());
+    public void publish(String action) {
+        publish(action, Map.of());
     }
 
-    public void tell(String action, Map<String, String> details) {
+    public void publish(String action, Map<String, String> details) {
         var attributes = new TreeMap<>(
                 TaskNames.labels(assigned.task(), assigned.container().getLabelsMap()));
         attributes.put("image", assigned.container().getImage());
@@ -44,18 +44,18 @@ public record ContainerEvents(HostEvents events, AssignedTask assigned) {
 
     public void started() {
         assigned.task().getNetworksList().forEach(attachment -> network("connect", attachment));
-        tell("start");
+        publish("start");
     }
 
     public void died(ContainerExit exit) {
         assigned.task().getNetworksList().forEach(attachment -> network("disconnect", attachment));
         if (exit.oomKilled()) {
-            tell("oom");
+            publish("oom");
         }
-        tell("die", Map.of("exitCode", Integer.toString(exit.exitCode())));
+        publish("die", Map.of("exitCode", Integer.toString(exit.exitCode())));
     }
 
     public void health(HealthState state) {
-        tell("health_status: " + LetterCase.lower(state.phase().name()));
+        publish("health_status: " + LetterCase.lower(state.phase().name()));
     }
 }

@@ -73,7 +73,7 @@ public final class CpuGate {
     }
 
     private <T> T admitted(Work<T> work) throws InterruptedException {
-        try (var _ = limiter.enter()) {
+        try (var _ = limiter.acquire()) {
             return work.run();
         }
     }

@@ -51,7 +51,7 @@ final class PortWatch implements AutoCloseable {
         var status = progress.status();
         state = status.getState() == TaskState.TASK_RUNNING ? status.getListening() : Listening.LISTENING_AWAITED;
         long begun = node.nanoClock().getAsLong();
-        look(expected, Duration.ZERO);
+        check(expected, Duration.ZERO);
         Thread.ofVirtual().name("ports-" + assigned.id()).start(() -> run(expected, begun));
     }
 
@@ -61,20 +61,20 @@ final class PortWatch implements AutoCloseable {
             var waiting = age.compareTo(EARLY) < 0 ? EARLY_PAUSE : WAITING_PAUSE;
             LockSupport.parkNanos((state == Listening.LISTENING_AWAITED ? waiting : LATER_PAUSE).toNanos());
             age = Duration.ofNanos(node.nanoClock().getAsLong() - begun);
-            look(expected, age);
+            check(expected, age);
         }
     }
 
-    private void look(ExpectedPorts expected, Duration age) {
+    private void check(ExpectedPorts expected, Duration age) {
         var task = progress.assigned().task();
         var missing = expected.missing(protocol -> node.networks().openPorts(task.getId(), protocol));
         boolean late = age.toSeconds() >= Math.max(TaskStates.LISTEN_WITHIN_SECONDS, task.getListenWithinSeconds());
         state = next(state, missing.isEmpty(), late);
         // An image is often used for work that does not need its exposed ports, so that is not reported.
-        var trouble = missing.filter(_ -> expected.published() && state == Listening.LISTENING_CLOSED)
+        var problem = missing.filter(_ -> expected.published() && state == Listening.LISTENING_CLOSED)
                 .map(port -> "nothing listens on port " + port)
                 .orElse("");
-        progress.remark(remarks -> remarks.withPorts(state, trouble));
+        progress.remark(remarks -> remarks.withPorts(state, problem));
     }
 
     static Listening next(Listening before, boolean open, boolean late) {

@@ -22,18 +22,19 @@ public final class RequiredAttachments {
     private final StateLock lock = new StateLock();
 
     /** The requests, oldest first, each with the manager's answer. */
-    private final Map<ContainerAttachment, Optional<Answer>> wishes = new LinkedHashMap<>();
+    private final Map<ContainerAttachment, Optional<Answer>> attachments = new LinkedHashMap<>();
 
     private long version;
-    private volatile String obstacle = "this node is not in a swarm, or cannot reach a manager";
+    private volatile String lastError = "this node is not in a swarm, or cannot reach a manager";
 
     /** Sets all attachments that a container's run needs from now on. */
     public void set(String run, List<ContainerAttachment> wanted) {
         change(() -> {
-            boolean fewer = wishes.keySet().removeIf(wish -> wish.getRun().equals(run) && !wanted.contains(wish));
-            int before = wishes.size();
-            wanted.forEach(wish -> wishes.putIfAbsent(wish, Optional.empty()));
-            return fewer || wishes.size() > before;
+            boolean fewer =
+                    attachments.keySet().removeIf(request -> request.getRun().equals(run) && !wanted.contains(request));
+            int before = attachments.size();
+            wanted.forEach(request -> attachments.putIfAbsent(request, Optional.empty()));
+            return fewer || attachments.size() > before;
         });
     }
 
@@ -42,13 +43,14 @@ public final class RequiredAttachments {
     }
 
     /** Requests an attachment, and waits until a manager has granted it. */
-    Answer ask(ContainerAttachment wish, Duration patience) throws InterruptedException {
-        change(() -> wishes.putIfAbsent(wish, Optional.empty()) == null);
+    Answer acquire(ContainerAttachment request, Duration timeout) throws InterruptedException {
+        change(() -> attachments.putIfAbsent(request, Optional.empty()) == null);
         try (var _ = lock.holdInterruptibly()) {
-            lock.await(() -> wishes.getOrDefault(wish, Optional.empty()).isPresent(), patience);
-            var answer = wishes.getOrDefault(wish, Optional.empty())
+            lock.await(() -> attachments.getOrDefault(request, Optional.empty()).isPresent(), timeout);
+            var answer = attachments
+                    .getOrDefault(request, Optional.empty())
                     .orElseThrow(() -> TaskFailure.temporary(
-                            "could not attach to network " + wish.getPlace().getNetworkId() + ": " + obstacle));
+                            "could not attach to network " + request.getPlace().getNetworkId() + ": " + lastError));
             if (!answer.getRefusal().isEmpty()) {
                 throw TaskFailure.fatal(answer.getRefusal());
             }
@@ -61,34 +63,34 @@ public final class RequiredAttachments {
      *
      * @param managerHasSome whether the manager stores attachments of this node, perhaps for containers that have ended
      */
-    public void tell(boolean managerHasSome, Function<List<ContainerAttachment>, List<Answer>> manager)
+    public void report(boolean managerHasSome, Function<List<ContainerAttachment>, List<Answer>> manager)
             throws InterruptedException {
-        long told = managerHasSome ? -1 : 0;
+        long reported = managerHasSome ? -1 : 0;
         while (true) {
-            var news = after(told);
+            var update = after(reported);
             try {
-                var answers = manager.apply(news.wanted());
+                var answers = manager.apply(update.wanted());
                 change(() -> {
                     for (int i = 0; i < answers.size(); i++) {
-                        wishes.replace(news.wanted().get(i), Optional.of(answers.get(i)));
+                        attachments.replace(update.wanted().get(i), Optional.of(answers.get(i)));
                     }
                     return false;
                 });
-                told = news.version();
+                reported = update.version();
             } catch (RuntimeException e) {
                 // Do not end the session: tasks must keep working with a manager of an earlier version.
-                obstacle = String.valueOf(e.getMessage());
+                lastError = String.valueOf(e.getMessage());
                 LockSupport.parkNanos(RETRY_PAUSE.toNanos());
             }
         }
     }
 
-    private record News(long version, List<ContainerAttachment> wanted) {}
+    private record Update(long version, List<ContainerAttachment> wanted) {}
 
-    private News after(long told) throws InterruptedException {
+    private Update after(long reported) throws InterruptedException {
         try (var _ = lock.holdInterruptibly()) {
-            lock.await(() -> version != told);
-            return new News(version, List.copyOf(wishes.keySet()));
+            lock.await(() -> version != reported);
+            return new Update(version, List.copyOf(attachments.keySet()));
         }
     }
 }

@@ -78,7 +78,7 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
 
     /** Releases the network and the mounts of a run. */
     public void release() {
-        new Teardown(node, assigned.id()).releaseSurroundings();
+        new Teardown(node, assigned.id()).releaseResources();
     }
 
     /** Removes everything, including the anonymous volumes that the predicate accepts. */

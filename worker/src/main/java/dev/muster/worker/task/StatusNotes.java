@@ -5,25 +5,25 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 
 /** The remarks that a running task's status has besides its state. Texts are empty while all is well. Pure. */
-record StatusNotes(String logTrouble, Listening listening, String portTrouble) {
+record StatusNotes(String logProblem, Listening listening, String portProblem) {
     static final StatusNotes NONE = new StatusNotes("", Listening.LISTENING_OPEN, "");
 
-    StatusNotes withLog(String trouble) {
-        return new StatusNotes(trouble, listening, portTrouble);
+    StatusNotes withLog(String problem) {
+        return new StatusNotes(problem, listening, portProblem);
     }
 
-    StatusNotes withPorts(Listening now, String trouble) {
-        return new StatusNotes(logTrouble, now, trouble);
+    StatusNotes withPorts(Listening now, String problem) {
+        return new StatusNotes(logProblem, now, problem);
     }
 
     TaskStatus addTo(TaskStatus status) {
         if (status.getState() != TaskState.TASK_RUNNING) {
             return status;
         }
-        var between = logTrouble.isEmpty() || portTrouble.isEmpty() ? "" : "; ";
+        var between = logProblem.isEmpty() || portProblem.isEmpty() ? "" : "; ";
         return status.toBuilder()
                 .setListening(listening)
-                .setErr(portTrouble + between + logTrouble)
+                .setErr(portProblem + between + logProblem)
                 .build();
     }
 }

@@ -43,7 +43,7 @@ final class TaskController {
     private final Teardown teardown;
     private final ExitWatch exitWatch;
     private final PortWatch portWatch;
-    private final LastFailure setback;
+    private final LastFailure lastFailure;
     private final Thread thread;
 
     /** Written only by the controller's thread; other threads may read it. */
@@ -65,7 +65,7 @@ final class TaskController {
         this.taskId = assigned.id();
         this.containerId = TaskNames.containerId(taskId);
         this.teardown = new Teardown(node, taskId);
-        this.setback = LastFailure.ofTask(taskId);
+        this.lastFailure = LastFailure.ofTask(taskId);
         this.spec = assigned.container();
         this.exitWatch = new ExitWatch(node.runtime(), containerId, progress::ended);
         this.portWatch = new PortWatch(node, progress);
@@ -126,7 +126,7 @@ final class TaskController {
                 }
                 try {
                     perform(step.get());
-                    setback.clear();
+                    lastFailure.clear();
                     failingSinceNanos = Optional.empty();
                     if (step.get() instanceof TaskStep.Erase) {
                         listener.erased(taskId);
@@ -150,10 +150,10 @@ final class TaskController {
         while (!progress.closed()) {
             try {
                 observe();
-                setback.clear();
+                lastFailure.clear();
                 return true;
             } catch (RuntimeException e) {
-                setback.report("finding its container: " + e.getMessage());
+                lastFailure.report("finding its container: " + e.getMessage());
                 progress.pause(RETRY_PAUSE);
             }
         }
@@ -202,7 +202,7 @@ final class TaskController {
                 }
                 teardown.erase(spec);
                 if (!progress.status().getContainer().getContainerId().isEmpty()) {
-                    events().tell("destroy");
+                    events().publish("destroy");
                 }
                 listener.detached(progress.assigned());
             }
@@ -237,7 +237,7 @@ final class TaskController {
         var prepared = preparation.create();
         spec = prepared.spec();
         progress.created(containerId, spec.getHostname(), prepared.hostPorts(), preparation.isTrial());
-        events().tell("create");
+        events().publish("create");
         node.startTimes().prepared(preparation.pullNanos(), node.nanoClock().getAsLong() - begun);
     }
 
@@ -255,7 +255,7 @@ final class TaskController {
     private void watch() {
         exitWatch.start();
         watchHealth();
-        node.logs().watch(containerId, trouble -> progress.remark(remarks -> remarks.withLog(trouble)));
+        node.logs().watch(containerId, problem -> progress.remark(remarks -> remarks.withLog(problem)));
         portWatch.start(spec);
     }
 
@@ -270,7 +270,7 @@ final class TaskController {
         progress.untilClosed(() -> end.set(teardown.stop(progress.stop().applied(spec))));
         freeHostPorts();
         progress.ended(Objects.requireNonNull(end.get()));
-        events().tell("stop");
+        events().publish("stop");
     }
 
     private void conclude(ContainerExit how) {
@@ -359,27 +359,27 @@ final class TaskController {
         if (failingSinceNanos.isEmpty()) {
             failingSinceNanos = Optional.of(now);
         }
-        var patience = TIMEOUT.minusNanos(now - failingSinceNanos.get());
-        boolean patient = patience.isPositive();
+        var remaining = TIMEOUT.minusNanos(now - failingSinceNanos.get());
+        boolean mayRetry = remaining.isPositive();
         boolean decisive = step instanceof TaskStep.Prepare || step instanceof TaskStep.Start;
         var message = String.valueOf(failure.getMessage());
-        var complaint = step.getClass().getSimpleName() + ": " + thrown.getMessage();
+        var reason = step.getClass().getSimpleName() + ": " + thrown.getMessage();
         if (!decisive) {
-            setback.report(complaint);
+            lastFailure.report(reason);
             progress.pause(RETRY_PAUSE);
             return;
         }
-        setback.logStart(complaint, progress.assigned().task().getRestarts());
+        lastFailure.logStart(reason, progress.assigned().task().getRestarts());
         var before = progress.status();
-        if (!(failure.temporary() && patient)) {
+        if (!(failure.temporary() && mayRetry)) {
             failingSinceNanos = Optional.empty();
             report(TaskEnding.failed(before, message, node.clock().instant()));
             return;
         }
         if (!before.getErr().equals(message)) {
-            report(TaskEnding.hindered(before, message, node.clock().instant()));
+            report(TaskEnding.withError(before, message, node.clock().instant()));
         }
-        progress.pause(pause(failure.notBefore(), patience));
+        progress.pause(pause(failure.notBefore(), remaining));
         if (step instanceof TaskStep.Start) {
             // It is unknown whether the container started.
             observe();
@@ -387,13 +387,13 @@ final class TaskController {
     }
 
     /** The requested pause, limited by the remaining retry time. After that, another node may do better. */
-    static Duration pause(Duration notBefore, Duration patience) {
+    static Duration pause(Duration notBefore, Duration remaining) {
         var wanted = notBefore.compareTo(RETRY_PAUSE) > 0 ? notBefore : RETRY_PAUSE;
-        return wanted.compareTo(patience) < 0 ? wanted : patience;
+        return wanted.compareTo(remaining) < 0 ? wanted : remaining;
     }
 
     /** A failure that the task's status does not show, and that is being retried. */
     Optional<NodeProblem> problem() {
-        return setback.problem();
+        return lastFailure.problem();
     }
 }

@@ -243,25 +243,25 @@ public final class TaskControllers implements AutoCloseable {
      *
      * @return the tasks that could not be removed now; call again later
      */
-    public Set<String> removeStrangers() throws InterruptedException {
-        var strangers = new TreeSet<String>();
-        node.runtime().list().forEach(container -> taskOf(container).ifPresent(strangers::add));
-        strangers.addAll(taskIds(node.networks().sandboxes()));
-        strangers.addAll(taskIds(node.secrets().tasks()));
-        strangers.addAll(taskIds(node.directories().tasks()));
-        strangers.addAll(taskIds(node.journal().statuses().keySet()));
-        strangers.removeAll(ids());
+    public Set<String> removeOrphans() throws InterruptedException {
+        var orphans = new TreeSet<String>();
+        node.runtime().list().forEach(container -> taskOf(container).ifPresent(orphans::add));
+        orphans.addAll(taskIds(node.networks().sandboxes()));
+        orphans.addAll(taskIds(node.secrets().tasks()));
+        orphans.addAll(taskIds(node.directories().tasks()));
+        orphans.addAll(taskIds(node.journal().statuses().keySet()));
+        orphans.removeAll(ids());
         var left = new TreeSet<String>();
-        for (var stranger : strangers) {
+        for (var orphan : orphans) {
             try {
-                var spec = node.directories().spec(stranger);
-                new Teardown(node, stranger).erase(spec.orElse(ContainerSpec.getDefaultInstance()));
-                LOG.log(Level.INFO, "task {0} is not known any more: removed what was left of it", stranger);
+                var spec = node.directories().spec(orphan);
+                new Teardown(node, orphan).erase(spec.orElse(ContainerSpec.getDefaultInstance()));
+                LOG.log(Level.INFO, "task {0} is not known any more: removed what was left of it", orphan);
             } catch (RuntimeException e) {
                 if (left.isEmpty()) {
-                    leftovers.report(stranger + ": " + e.getMessage());
+                    leftovers.report(orphan + ": " + e.getMessage());
                 }
-                left.add(stranger);
+                left.add(orphan);
             }
         }
         if (left.isEmpty()) {

@@ -25,13 +25,13 @@ final class TaskEnding {
     }
 
     /** The same state, with the error that blocks progress. */
-    static TaskStatus hindered(TaskStatus before, String error, Instant now) {
+    static TaskStatus withError(TaskStatus before, String error, Instant now) {
         return before.toBuilder().setErr(error).setTimestamp(Timestamps.of(now)).build();
     }
 
     /** Rejected if nothing was started, otherwise failed. The message still shows how far the task got. */
     static TaskStatus failed(TaskStatus before, String error, Instant now) {
-        return hindered(before, error, now).toBuilder()
+        return withError(before, error, now).toBuilder()
                 .setState(TaskPlan.failed(before.getState()))
                 .build();
     }

@@ -53,7 +53,7 @@ final class TaskMounts {
 
     /** The mounts in the spec's order. Volumes are created, mounted and filled as a side effect. */
     List<ContainerMount> resolve(String taskId, ContainerSpec spec, ImageHandle image) {
-        memory.letGoOfAll(taskId);
+        memory.releaseAll(taskId);
         var mounts = new ArrayList<ContainerMount>();
         for (var mount : spec.getMountsList()) {
             mounts.add(resolve(taskId, mount, image));
@@ -138,7 +138,7 @@ final class TaskMounts {
                             "subpath-" + volume.name(),
                             TIMEOUT,
                             () -> held(taskId, volume, subpath),
-                            late -> late.ifPresent(memory::letGo))
+                            late -> late.ifPresent(memory::release))
                     .orElseThrow(() -> TaskFailure.temporary(
                             what + " cannot be read within " + TIMEOUT.toSeconds() + " s: does its server answer?"))
                     .orElseThrow(() -> TaskFailure.fatal("there is no " + what));

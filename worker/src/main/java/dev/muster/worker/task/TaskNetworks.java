@@ -46,7 +46,7 @@ public final class TaskNetworks {
 
     private Set<String> inForce = Set.of();
     private Optional<OverlayTables> programmed = Optional.empty();
-    private final RequiredAttachments wishes = new RequiredAttachments();
+    private final RequiredAttachments attachments = new RequiredAttachments();
     private Set<Integer> reserved = Set.of();
     private Set<InetSocketAddress> closed = Set.of();
     private volatile BiConsumer<String, String> lost = (id, why) -> {};
@@ -141,8 +141,8 @@ public final class TaskNetworks {
         }
     }
 
-    public RequiredAttachments wishes() {
-        return wishes;
+    public RequiredAttachments attachments() {
+        return attachments;
     }
 
     /** The overlay networks that this node takes part in, by id. */
@@ -151,16 +151,16 @@ public final class TaskNetworks {
     }
 
     /** Requests a stand-alone container's attachment from managers, and waits until its address is in force here. */
-    public NetworkAttachment join(ContainerAttachment wish) throws InterruptedException {
-        var answer = wishes.ask(wish, TIMEOUT.dividedBy(2));
+    public NetworkAttachment join(ContainerAttachment request) throws InterruptedException {
+        var answer = attachments.acquire(request, TIMEOUT.dividedBy(2));
         var endpoint = await(tables -> tables.endpoints().stream()
                         .filter(one -> one.getTaskId().equals(answer.getEndpointId())
                                 && one.getNetworkId().equals(answer.getNetworkId()))
                         .findFirst())
                 .orElseThrow(() -> TaskFailure.temporary(
-                        "no address in network " + wish.getPlace().getNetworkId() + " within " + TIMEOUT.toSeconds()
+                        "no address in network " + request.getPlace().getNetworkId() + " within " + TIMEOUT.toSeconds()
                                 + " s: all of them may be in use"));
-        return wish.getPlace().toBuilder()
+        return request.getPlace().toBuilder()
                 .setNetworkId(endpoint.getNetworkId())
                 .setAddress(endpoint.getAddress())
                 .build();

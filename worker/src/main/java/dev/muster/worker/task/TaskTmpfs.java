@@ -93,7 +93,7 @@ final class TaskTmpfs {
     }
 
     /** Releases one held path. */
-    void letGo(Path held) {
+    void release(Path held) {
         try {
             remove(held);
             Files.deleteIfExists(Objects.requireNonNull(held.getParent()));
@@ -105,7 +105,7 @@ final class TaskTmpfs {
     }
 
     /** Releases the paths that earlier attempts to prepare the task held. */
-    void letGoOfAll(String taskId) {
+    void releaseAll(String taskId) {
         var own = directory(taskId);
         try (var places = Files.newDirectoryStream(own, HELD + "*")) {
             for (var place : places) {

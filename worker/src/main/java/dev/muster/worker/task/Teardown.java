@@ -82,11 +82,11 @@ final class Teardown {
     /** Removes container, network, secrets and mounts. Keeps the log, named volumes and anonymous volumes with data. */
     void release() throws InterruptedException {
         deleteContainer();
-        releaseSurroundings();
+        releaseResources();
     }
 
     /** Removes network, secrets and mounts, but not the container itself. */
-    void releaseSurroundings() {
+    void releaseResources() {
         node.networks().detach(taskId);
         node.secrets().unmount(taskId);
         node.directories().memory().free(taskId);

@@ -17,7 +17,7 @@ public final class UsageReport {
 
     private final Supplier<NodeUsage> meter;
     private volatile NodeUsage measured = NodeUsage.getDefaultInstance();
-    private NodeUsage told = NodeUsage.getDefaultInstance();
+    private NodeUsage sent = NodeUsage.getDefaultInstance();
 
     public UsageReport(Supplier<NodeUsage> meter) {
         this.meter = meter;
@@ -31,12 +31,12 @@ public final class UsageReport {
     /** Adds the changes since the last call. The heartbeat must then be sent, unless the session ends. */
     public void addTo(HeartbeatRequest.Builder heartbeat) {
         var now = measured;
-        if (now.equals(told)) {
+        if (now.equals(sent)) {
             return;
         }
-        boolean first = told.equals(NodeUsage.getDefaultInstance());
-        heartbeat.setUsage(first ? now : changed(told, now)).setWholeUsage(first);
-        told = now;
+        boolean first = sent.equals(NodeUsage.getDefaultInstance());
+        heartbeat.setUsage(first ? now : changed(sent, now)).setWholeUsage(first);
+        sent = now;
     }
 
     private static NodeUsage changed(NodeUsage before, NodeUsage now) {

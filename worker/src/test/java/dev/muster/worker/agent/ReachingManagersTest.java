@@ -155,7 +155,7 @@ class ReachingManagersTest {
         outbox.sent(batch);
 
         outbox.offer("c", status(TaskState.TASK_PREPARING));
-        now.addAndGet(StatusOutbox.MOMENT.toNanos());
+        now.addAndGet(StatusOutbox.INTERMEDIATE_DELAY.toNanos());
         assertThat(outbox.next()).containsExactly(update("c", TaskState.TASK_PREPARING));
     }
 

@@ -12,8 +12,8 @@ class RegistryPausesTest {
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
     private final RegistryPauses pauses = new RegistryPauses(nanos::get);
 
-    private Duration refused(Optional<Duration> wish) {
-        return pauses.begin("r", new RegistryBusy("too many", wish)).length();
+    private Duration refused(Optional<Duration> request) {
+        return pauses.begin("r", new RegistryBusy("too many", request)).length();
     }
 
     private void pass(Duration time) {

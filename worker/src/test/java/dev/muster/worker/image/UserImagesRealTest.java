@@ -49,7 +49,7 @@ class UserImagesRealTest {
         containerd = RealContainerd.start();
         registry = TestRegistry.start(temporary);
         images = containerd.images(registry.hostsDirectory());
-        hand = images.byHand(temporary.resolve("uploads"), () -> IN_USE);
+        hand = images.forUsers(temporary.resolve("uploads"), () -> IN_USE);
     }
 
     @AfterAll

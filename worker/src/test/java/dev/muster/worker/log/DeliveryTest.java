@@ -38,7 +38,7 @@ class DeliveryTest {
     Path directory;
 
     private final MeterRegistry meters = new SimpleMeterRegistry();
-    private volatile String trouble = "";
+    private volatile String problem = "";
 
     private LogSpool open() {
         return LogSpool.open(
@@ -53,7 +53,7 @@ class DeliveryTest {
                 .map(each -> each.split("=", 2))
                 .forEach(pair -> driver.putOptions(pair[0], pair[1]));
         spool.prepare("c1", driver.build(), TestLogs.origin(Map.of("tier", "front")));
-        spool.watch("c1", text -> trouble = text);
+        spool.watch("c1", text -> problem = text);
     }
 
     private static List<String> lines(int from, int to) {
@@ -85,15 +85,15 @@ class DeliveryTest {
                 var spool = open()) {
             prepare(spool, driver, driver + "-address=" + server.url());
             write("out", lines(0, 40));
-            await(() -> trouble.startsWith("cannot deliver logs to " + server.url() + ": "));
-            assertThat(trouble).endsWith("Connection refused");
+            await(() -> problem.startsWith("cannot deliver logs to " + server.url() + ": "));
+            assertThat(problem).endsWith("Connection refused");
             assertThat(pending()).isPositive();
             server.start();
-            await(() -> trouble.isEmpty() && pending() == 0);
+            await(() -> problem.isEmpty() && pending() == 0);
 
             server.stop();
             write("out", lines(40, 80));
-            await(() -> !trouble.isEmpty());
+            await(() -> !problem.isEmpty());
             server.start();
 
             await(() -> server.lines().size() == 80);
@@ -149,9 +149,9 @@ class DeliveryTest {
             prepare(spool, "syslog", bound + " syslog-address=" + server.url());
             write("out", lines(0, 20_000));
             local(spool, LogQuery.everything());
-            await(() -> !trouble.isEmpty());
+            await(() -> !problem.isEmpty());
             server.start();
-            await(() -> !trouble.startsWith("cannot") && server.lines().contains("line ü 19999"));
+            await(() -> !problem.startsWith("cannot") && server.lines().contains("line ü 19999"));
 
             int lost = (int) meters.get("muster.log.dropped.lines")
                     .tag("driver", "syslog")
@@ -159,7 +159,7 @@ class DeliveryTest {
                     .count();
             assertThat(lost).isGreaterThan(10_000);
             assertThat(server.lines()).isEqualTo(lines(lost, 20_000));
-            assertThat(trouble)
+            assertThat(problem)
                     .isEqualTo(String.format(Locale.US, "%,d lines were not delivered to %s", lost, server.url()));
         }
     }

@@ -15,7 +15,7 @@ class CpuLimiterTest {
 
     private Thread another() {
         return Thread.ofVirtual().start(() -> {
-            try (var _ = limiter.enter()) {
+            try (var _ = limiter.acquire()) {
                 Thread.onSpinWait();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
@@ -25,16 +25,16 @@ class CpuLimiterTest {
 
     @Test
     void aStepWaitsUntilAnotherEnds() throws InterruptedException {
-        var first = limiter.enter();
-        try (var _ = limiter.enter()) {
+        var first = limiter.acquire();
+        try (var _ = limiter.acquire()) {
             var third = another();
             Awaitility.await()
                     .dontCatchUncaughtExceptions()
                     .until(() -> third.getState() == Thread.State.TIMED_WAITING);
 
-            first.leave();
+            first.release();
             third.join();
-            first.leave();
+            first.release();
 
             assertThat(third.isAlive()).isFalse();
         }
@@ -42,13 +42,13 @@ class CpuLimiterTest {
 
     @Test
     void aHangingStepBlocksNoOther() throws InterruptedException {
-        try (var _ = limiter.enter();
-                var _ = limiter.enter()) {
+        try (var _ = limiter.acquire();
+                var _ = limiter.acquire()) {
             now.addAndGet(Duration.ofSeconds(10).toNanos());
 
             another().join();
-            try (var _ = limiter.enter();
-                    var last = limiter.enter()) {
+            try (var _ = limiter.acquire();
+                    var last = limiter.acquire()) {
                 assertThat(last).isNotNull();
             }
         }

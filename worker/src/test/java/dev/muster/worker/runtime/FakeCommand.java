@@ -24,7 +24,7 @@ public final class FakeCommand implements RunningCommand {
 
     public final ExecCommand command;
     public final CompletableFuture<Integer> exit = new CompletableFuture<>();
-    private final LinkedBlockingQueue<byte[]> said = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<byte[]> pieces = new LinkedBlockingQueue<>();
 
     private final Duration maxWait;
 
@@ -34,21 +34,21 @@ public final class FakeCommand implements RunningCommand {
         if (FakeProgram.run(
                         new ExecPlan(command.args(), command.environment(), command.user(), Duration.ofDays(1), 4096))
                 instanceof ExecResult.Ended(var code, var output)) {
-            say(output.getBytes(StandardCharsets.UTF_8));
+            print(output.getBytes(StandardCharsets.UTF_8));
             end(code);
         }
     }
 
-    private void say(byte[] text) {
+    private void print(byte[] text) {
         if (text.length > 0) {
-            said.add(text);
+            pieces.add(text);
         }
     }
 
     /** Ends it by itself. */
     public void end(int code) {
         if (exit.complete(code)) {
-            said.add(END);
+            pieces.add(END);
         }
     }
 
@@ -77,7 +77,7 @@ public final class FakeCommand implements RunningCommand {
                 while (number < 0) {
                     byte[] next = next();
                     if (next.length == 0) {
-                        said.add(END);
+                        pieces.add(END);
                         return -1;
                     }
                     piece = new ByteArrayInputStream(next);
@@ -90,7 +90,7 @@ public final class FakeCommand implements RunningCommand {
 
     private byte[] next() throws IOException {
         try {
-            return said.take();
+            return pieces.take();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException(e);
@@ -115,7 +115,7 @@ public final class FakeCommand implements RunningCommand {
                 if (exit.isDone()) {
                     throw new IOException("Broken pipe");
                 }
-                say(Arrays.copyOfRange(source, offset, offset + length));
+                print(Arrays.copyOfRange(source, offset, offset + length));
             }
 
             @Override

@@ -135,7 +135,7 @@ public final class FakeLogs implements ContainerLogs {
     public void close() {}
 
     @Override
-    public void watch(String containerId, Consumer<String> trouble) {
-        trouble.accept("");
+    public void watch(String containerId, Consumer<String> problem) {
+        problem.accept("");
     }
 }

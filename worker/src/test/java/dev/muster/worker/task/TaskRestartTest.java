@@ -181,7 +181,7 @@ class TaskRestartTest {
         restart();
         controllers.assign(task(2, TASK_RUNNING, container().build()));
 
-        assertThat(controllers.removeStrangers()).isEmpty();
+        assertThat(controllers.removeOrphans()).isEmpty();
 
         assertThat(lab.runtime.list())
                 .singleElement()

@@ -163,9 +163,9 @@ class TaskTmpfsTest {
         try (var found = HeldPath.beneath(content, "app/one").orElseThrow()) {
             var first = memory.hold(id(1), found);
             var second = memory.hold(id(1), found);
-            memory.letGo(first);
+            memory.release(first);
             assertThat(second.resolve("file")).as("another attempt's").hasContent("content");
-            memory.letGo(second);
+            memory.release(second);
         }
         assertThat(directory.resolve("run/tasks").resolve(id(1))).doesNotExist();
         assertThat(content.resolve("app/one/file")).hasContent("content");

@@ -29,7 +29,7 @@ final class AttachRoute {
             return;
         }
         var container = containers.running(asked.id());
-        containers.events(container).tell("attach");
+        containers.events(container).publish("attach");
         boolean raw = container.spec().getTty();
         containers.node().logs().read(container.id(), LogRoute.NO_LINE, _ -> false);
         var input = input(asked, container);

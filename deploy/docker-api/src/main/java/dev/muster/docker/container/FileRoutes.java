@@ -113,7 +113,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         var writer = new TarWriter(out);
         new TreeReader(writer, mounted).add(place, entry, inside);
         writer.end();
-        containers.events(container).tell(event);
+        containers.events(container).publish(event);
         out.close();
     }
 
@@ -124,7 +124,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
                         Kind.NOT_FOUND, "Could not find the directory " + path + " in container " + container.id()))) {
             new TreeWriter(root(), path, asked.is("copyUIDGID") ? Optional.of(user()) : Optional.empty())
                     .write(unpacked(asked.exchange().body()));
-            containers.events(container).tell("extract-to-dir");
+            containers.events(container).publish("extract-to-dir");
             asked.exchange().respond(200);
         } catch (MountFailure e) {
             throw new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));

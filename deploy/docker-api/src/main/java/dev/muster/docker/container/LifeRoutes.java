@@ -39,7 +39,7 @@ final class LifeRoutes {
         var container = containers.get(asked.id());
         boolean ran = containers.stop(container, order(asked));
         if (ran) {
-            containers.events(container).tell("stop");
+            containers.events(container).publish("stop");
         }
         asked.exchange().respond(ran ? 204 : 304);
     }
@@ -47,7 +47,7 @@ final class LifeRoutes {
     void restart(ContainerHttpRequest asked) throws IOException, InterruptedException {
         var container = containers.get(asked.id());
         containers.replace(container, order(asked), asked.exchange().caller().name());
-        containers.events(container).tell("restart");
+        containers.events(container).publish("restart");
         asked.exchange().respond(204);
     }
 
@@ -65,7 +65,7 @@ final class LifeRoutes {
         }
         containers.node().runtime().pause(container.id());
         containers.notePaused(container, true);
-        containers.events(container).tell("pause");
+        containers.events(container).publish("pause");
         asked.exchange().respond(204);
     }
 
@@ -77,7 +77,7 @@ final class LifeRoutes {
         }
         containers.node().runtime().resume(container.id());
         containers.notePaused(container, false);
-        containers.events(container).tell("unpause");
+        containers.events(container).publish("unpause");
         asked.exchange().respond(204);
     }
 

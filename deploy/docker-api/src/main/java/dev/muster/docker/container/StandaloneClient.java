@@ -30,7 +30,7 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
         boolean raw = container.spec().getTty();
         try (var output = own.output();
                 var client = asked.exchange().hijack(StreamFrames.contentType(asked, raw))) {
-            containers.events(container).tell("attach");
+            containers.events(container).publish("attach");
             var frames = new StreamFrames(client.output(), raw);
             if (asked.is("logs")) {
                 var past = new LogQuery(
@@ -100,7 +100,7 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
                 var typed = container.spec().getTty() ? keys.typed(piece, n) : Arrays.copyOf(piece, n);
                 input.write(typed, typed.length);
                 if (keys.pressed()) {
-                    containers.events(container).tell("detach");
+                    containers.events(container).publish("detach");
                     return false;
                 }
             }

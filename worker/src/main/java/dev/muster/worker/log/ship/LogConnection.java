@@ -43,7 +43,7 @@ public final class LogConnection implements AutoCloseable {
     static final class Answers extends SimpleChannelInboundHandler<Object> {
         private static final int KEPT_CHARACTERS = 256;
 
-        private final Semaphore news = new Semaphore(0);
+        private final Semaphore arrivals = new Semaphore(0);
         private final AtomicReference<String> latest = new AtomicReference<>("");
         private volatile String end = "the server has closed the connection";
 
@@ -52,14 +52,14 @@ public final class LogConnection implements AutoCloseable {
             if (message instanceof ByteBuf bytes) {
                 var all = latest.get() + bytes.toString(StandardCharsets.ISO_8859_1);
                 latest.set(all.substring(Math.max(0, all.length() - KEPT_CHARACTERS)));
-                news.drainPermits();
-                news.release();
+                arrivals.drainPermits();
+                arrivals.release();
             }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            news.release();
+            arrivals.release();
         }
 
         @Override
@@ -104,7 +104,7 @@ public final class LogConnection implements AutoCloseable {
     private void awaitReceipt(String receipt) throws IOException, InterruptedException {
         while (!String.valueOf(answers.latest.get()).contains(receipt)) {
             requireOpen();
-            if (!answers.news.tryAcquire(target.timing().answer().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!answers.arrivals.tryAcquire(target.timing().answer().toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException("the server does not acknowledge the lines");
             }
         }

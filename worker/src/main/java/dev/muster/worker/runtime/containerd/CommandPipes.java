@@ -59,8 +59,8 @@ final class CommandPipes implements AutoCloseable {
     }
 
     /** Call this when the shim has opened the pipes. */
-    void letGo() {
-        outputs.forEach(each -> quietly(each::letGo));
+    void closeWriteSide() {
+        outputs.forEach(each -> quietly(each::closeWriteSide));
     }
 
     InputStream output() {

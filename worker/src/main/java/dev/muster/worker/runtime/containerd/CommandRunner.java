@@ -70,14 +70,14 @@ final class CommandRunner {
     ExecResult run(String containerId, byte[] process, ExecPlan plan) throws InterruptedException {
         String execId = newId();
         ExecProcess command = new ExecProcess(client, nanos, containerId, execId);
-        try (CpuLimiter.Visit visit = starts.enter();
+        try (CpuLimiter.Permit permit = starts.acquire();
                 NamedPipe pipe = NamedPipe.open(pipes.resolve(execId), plan.outputLimitBytes());
                 ExitWatch.Waiter waiter = exits.register(containerId, execId)) {
             String path = pipe.path().toString();
             command.prepare(process, new ExecProcess.Streams("", path, path, false));
             try {
                 command.start(plan.args().getFirst());
-                visit.leave();
+                permit.release();
                 return follow(command, plan, pipe, waiter);
             } catch (RuntimeFailure e) {
                 if (e.kind() != Kind.INVALID) {
@@ -113,7 +113,7 @@ final class CommandRunner {
             throws InterruptedException {
         String execId = newId();
         ExecProcess running = new ExecProcess(client, nanos, containerId, execId);
-        try (CpuLimiter.Visit _ = starts.enter()) {
+        try (CpuLimiter.Permit _ = starts.acquire()) {
             var streams = new CommandPipes(
                     pipes.resolve(execId), withInput, command.terminal().isPresent(), running, nanos);
             var waiter = exits.register(containerId, execId);

@@ -101,11 +101,11 @@ public final class ContainerdDaemon implements AutoCloseable {
                 stopProcess();
                 throw new RuntimeFailure(
                         Kind.UNAVAILABLE,
-                        "containerd did not come up within " + START_LIMIT.toSeconds() + " s. " + lastWords());
+                        "containerd did not come up within " + START_LIMIT.toSeconds() + " s. " + lastOutput());
             }
         } catch (IOException e) {
             throw new RuntimeFailure(
-                    Kind.UNAVAILABLE, "cannot start containerd: " + e.getMessage() + ". " + lastWords(), e);
+                    Kind.UNAVAILABLE, "cannot start containerd: " + e.getMessage() + ". " + lastOutput(), e);
         }
     }
 
@@ -198,7 +198,7 @@ public final class ContainerdDaemon implements AutoCloseable {
             try {
                 boundOutput();
                 if (!closed && runningPid().isEmpty() && !answers()) {
-                    LOG.log(System.Logger.Level.WARNING, "containerd is gone, starting it again. " + lastWords());
+                    LOG.log(System.Logger.Level.WARNING, "containerd is gone, starting it again. " + lastOutput());
                     adoptOrStart();
                 }
             } catch (RuntimeFailure | IOException e) {
@@ -270,7 +270,7 @@ public final class ContainerdDaemon implements AutoCloseable {
         Files.write(file, end, StandardOpenOption.TRUNCATE_EXISTING);
     }
 
-    private String lastWords() {
+    private String lastOutput() {
         Path file = config.outputFile();
         try {
             String words = Files.exists(file) ? new String(tail(file, LAST_OUTPUT_BYTES), StandardCharsets.UTF_8) : "";

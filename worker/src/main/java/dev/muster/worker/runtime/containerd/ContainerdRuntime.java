@@ -133,7 +133,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             try {
                 tasks.create(plan, mounts, inputs.prepare(plan));
                 if (plan.resources().getReservations().getMemoryBytes() > 0) {
-                    protection.containerCame();
+                    protection.containerAdded();
                 }
             } catch (RuntimeFailure e) {
                 if (!e.temporary()) {
@@ -234,7 +234,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         }
         records.delete(containerId);
         inputs.remove(containerId);
-        protection.containerWent();
+        protection.containerRemoved();
     }
 
     private void awaitEnd(String containerId) {

@@ -143,12 +143,12 @@ final class ExitWatch implements AutoCloseable {
                 Iterator<Envelope> events = client.events().subscribe(request);
                 subscribedNanos = nanos.getAsLong();
                 subscribed = true;
-                lookAround();
+                wakeAllTwice();
                 while (events.hasNext()) {
                     handle(events.next());
                 }
             } catch (StatusRuntimeException e) {
-                complain(client.failure("follow the ends of containers", e));
+                logFailure(client.failure("follow the ends of containers", e));
                 client.reconnect();
             }
             subscribed = false;
@@ -160,16 +160,16 @@ final class ExitWatch implements AutoCloseable {
     }
 
     /** Logs each reason once. An unreachable containerd is reported by the calls that need it. */
-    private void complain(RuntimeFailure failure) {
-        String complaint = String.valueOf(failure.getMessage());
-        if (!closed && failure.kind() != RuntimeFailure.Kind.UNAVAILABLE && !complaint.equals(lastComplaint)) {
-            lastComplaint = complaint;
-            LOG.log(System.Logger.Level.WARNING, complaint);
+    private void logFailure(RuntimeFailure failure) {
+        String reason = String.valueOf(failure.getMessage());
+        if (!closed && failure.kind() != RuntimeFailure.Kind.UNAVAILABLE && !reason.equals(lastComplaint)) {
+            lastComplaint = reason;
+            LOG.log(System.Logger.Level.WARNING, reason);
         }
     }
 
     /** Wakes all waiters twice: events may be missed before the subscription, and until it becomes active. */
-    private void lookAround() {
+    private void wakeAllTwice() {
         waiters.values().forEach(ExitWatch::wake);
         Thread.ofVirtual().name("containerd-exits-missed").start(() -> {
             LockSupport.parkNanos(SUBSCRIPTION_DELAY.toNanos());

@@ -52,7 +52,7 @@ final class InputPipes {
     }
 
     /** The input ends when the clients that write to it have closed it. */
-    void letGo(String containerId) {
+    void closeWriteSide(String containerId) {
         var pipe = held.remove(containerId);
         try {
             if (pipe != null) {
@@ -64,7 +64,7 @@ final class InputPipes {
     }
 
     void remove(String containerId) {
-        letGo(containerId);
+        closeWriteSide(containerId);
         try {
             Files.deleteIfExists(directory.resolve(containerId));
         } catch (IOException e) {

@@ -52,6 +52,6 @@ public final class KeptContainers {
 
     /** Ends the container's input. A terminal's input never ends. */
     public void endInput(String containerId) {
-        inputs.letGo(containerId);
+        inputs.closeWriteSide(containerId);
     }
 }

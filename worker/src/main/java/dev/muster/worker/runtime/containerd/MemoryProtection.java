@@ -22,7 +22,7 @@ final class MemoryProtection {
     }
 
     /** Call this when a container with a reservation was added. */
-    synchronized void containerCame() {
+    synchronized void containerAdded() {
         if (!Files.exists(containers.resolve(FILE))) {
             return;
         }
@@ -38,9 +38,9 @@ final class MemoryProtection {
     }
 
     /** Call this when a container is gone, whether it had a reservation or not. */
-    synchronized void containerWent() {
+    synchronized void containerRemoved() {
         if (protectedBytes(containers) > 0) {
-            containerCame();
+            containerAdded();
         }
     }
 

@@ -108,14 +108,14 @@ final class NamedPipe implements AutoCloseable {
 
     /** The kept output, once the writers have closed the pipe or the timeout has passed. */
     String output(Duration atMost) throws InterruptedException {
-        letGo();
+        closeWriteSide();
         reader.join(atMost);
         synchronized (kept) {
             return kept.toString(StandardCharsets.UTF_8);
         }
     }
 
-    private void letGo() {
+    private void closeWriteSide() {
         try {
             held.close();
         } catch (IOException e) {
@@ -126,7 +126,7 @@ final class NamedPipe implements AutoCloseable {
     /** Ends the reader even if nobody ever opened the other side: opening both sides together never blocks. */
     @Override
     public void close() {
-        letGo();
+        closeWriteSide();
         boolean interrupted = false;
         for (int attempt = 0; attempt < CLOSE_ATTEMPTS && reader.isAlive(); attempt++) {
             openAndCloseBothSides();

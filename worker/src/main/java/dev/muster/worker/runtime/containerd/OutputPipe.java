@@ -31,7 +31,7 @@ final class OutputPipe extends InputStream {
     }
 
     /** The shim has opened the pipe, or never will. From now on the stream ends when the shim closes it. */
-    void letGo() throws IOException {
+    void closeWriteSide() throws IOException {
         held.close();
     }
 

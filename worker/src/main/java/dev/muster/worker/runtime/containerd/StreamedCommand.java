@@ -50,7 +50,7 @@ final class StreamedCommand implements RunningCommand {
             process.prepare(spec, pipes.streams());
             prepared = true;
             int pid = process.start(program);
-            pipes.letGo();
+            pipes.closeWriteSide();
             return new StreamedCommand(process, pipes, waiter, nanos, pid);
         } catch (RuntimeException e) {
             if (prepared) {

@@ -20,7 +20,7 @@ class ContainerdDaemonRealTest {
     Path temporary;
 
     @Test
-    void findsTheOneThatRunsAgainAndRemovesAllOfItWhenTold() throws IOException {
+    void findsTheRunningOneAgainAndEndsItOnRequest() throws IOException {
         RealContainerd.require();
         String name = "muster-rt-" + temporary.getFileName();
         ContainerdConfig config = ContainerdConfig.privateOne(

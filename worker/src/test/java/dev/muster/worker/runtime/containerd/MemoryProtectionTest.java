@@ -25,20 +25,20 @@ class MemoryProtectionTest {
         cgroup("a", "1000");
         cgroup("b", "0");
         Path c = cgroup("c", "500");
-        protection.containerWent();
+        protection.containerRemoved();
         assertThat(all).as("nothing is reserved yet").hasContent("0");
 
-        protection.containerCame();
+        protection.containerAdded();
         assertThat(all).hasContent("1500");
 
         Files.delete(c);
-        protection.containerWent();
+        protection.containerRemoved();
         assertThat(all).hasContent("1000");
     }
 
     @Test
     void versionOneHasNoSuchFile() {
-        new MemoryProtection(containers).containerCame();
+        new MemoryProtection(containers).containerAdded();
 
         assertThat(containers).isEmptyDirectory();
     }
