@@ -107,7 +107,7 @@ public final class ManagerNode implements AutoCloseable {
                 config.timings(),
                 config.snapshotEntries(),
                 around.meters());
-        var raft = RaftNode.resume(raftConfig, keys, states, cause -> failed(around, cause), sources.secureRandom());
+        var raft = new RaftNode(raftConfig, keys, states, cause -> failed(around, cause), sources.secureRandom());
         this.raft = raft;
         this.members = new RaftMembers(raft);
         var managers = known;

@@ -7,6 +7,7 @@ import dev.muster.api.ChangeSet;
 import dev.muster.manager.raft.disk.GroupDirectories;
 import dev.muster.manager.raft.disk.PrivateFiles;
 import dev.muster.manager.raft.ratis.ClosedMemberCheck;
+import dev.muster.manager.raft.ratis.EventLoops;
 import dev.muster.manager.raft.ratis.MemberLinks;
 import dev.muster.manager.raft.ratis.RatisClose;
 import dev.muster.manager.raft.ratis.RatisMeters;
@@ -18,6 +19,7 @@ import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.state.ReadFailedException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +27,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -53,7 +53,8 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private final RaftServer.Division division;
     private final ClusterStates states;
     private final KeyRing keys;
-    private final LeadershipWatch watch;
+    private final LeadershipWatch watch = new LeadershipWatch();
+    private final EventLoops loops = new EventLoops();
     private final RaftCalls calls;
     private final GroupMembers group;
     private final ReadableLog log;
@@ -64,109 +65,87 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private final boolean resumed;
     private volatile @Nullable ProposalQueue queue;
 
-    private RaftNode(
-            RaftConfig config,
-            RaftServer server,
-            RaftGroupId group,
-            ClusterStates states,
-            KeyRing keys,
-            LeadershipWatch watch,
-            DiskSpace disk,
-            RaftMeters meters,
-            Consumer<Throwable> failed,
-            boolean resumed,
-            RandomGenerator random)
-            throws IOException {
-        this.config = config;
-        this.server = server;
-        var known = server.getDivision(group);
-        this.division = known;
-        this.states = states;
-        this.keys = keys;
-        this.watch = watch;
-        this.disk = disk;
-        this.meters = meters;
-        this.closedCheck = new ClosedMemberCheck(
-                known,
-                cause -> failed.accept(RaftException.temporary(
-                        "Raft has stopped on this manager after an error, which is in the daemon's log; it is started again",
-                        cause)));
-        this.resumed = resumed;
-        this.calls = new RaftCalls(server, group, random);
-        this.group = new GroupMembers(division, calls);
-        this.log = new ReadableLog(division);
-        this.appender = new EntryAppender(calls, keys, () -> leader(known));
-    }
-
     /**
-     * The first and only member of a new group; it does nothing before {@link #start}.
+     * Resumes as the member that it was. Without a log, it waits for a leader to add it to its group or, if there is a
+     * seed, begins a new group from the seed as its only member. It does nothing before {@link #start}.
      *
      * @param failed called, at most a few times, when this member cannot go on: log or state cannot be written or read
      * @param random makes a unique id for this start of the member
      */
-    public static RaftNode first(
+    public RaftNode(
             RaftConfig config, KeyRing keys, ClusterStates states, Consumer<Throwable> failed, RandomGenerator random) {
-        return of(
-                config, List.of(GroupMembers.peer(config.member(), config.advertise())), keys, states, failed, random);
+        this(config, false, keys, states, failed, random);
     }
 
-    /**
-     * Resumes as the member that it was. Without a log, it waits for a leader to add it to its group or, if there is a
-     * seed, begins a new group from the seed as its only member. It does nothing before {@link #start}.
-     */
-    public static RaftNode resume(
-            RaftConfig config, KeyRing keys, ClusterStates states, Consumer<Throwable> failed, RandomGenerator random) {
-        return of(config, List.of(), keys, states, failed, random);
-    }
-
-    private static RaftNode of(
+    /** @param first whether a member without a log begins an empty group, as its only member */
+    RaftNode(
             RaftConfig config,
-            List<RaftPeer> initial,
+            boolean first,
             KeyRing keys,
             ClusterStates states,
             Consumer<Throwable> failed,
             RandomGenerator random) {
+        this.config = config;
+        this.states = states;
+        this.keys = keys;
+        this.disk = DiskSpace.of(config.directory());
+        this.meters = new RaftMeters(config.meters());
         var seed = Seed.at(config.directory(), config.epoch());
-        var first = seed.isPresent() ? List.of(GroupMembers.peer(config.member(), config.advertise())) : initial;
-        var group = RaftGroup.valueOf(GroupDirectories.groupId(config.clusterId(), config.epoch()), first);
-        var storage = GroupDirectories.storage(config.directory(), config.epoch());
-        var directory = GroupDirectories.group(config.directory(), config.clusterId(), config.epoch());
-        var watch = new LeadershipWatch();
-        var disk = DiskSpace.of(config.directory());
-        var snapshots = new SnapshotStorage(seed);
-        var meters = new RaftMeters(config.meters());
+        var groupId = GroupDirectories.groupId(config.clusterId(), config.epoch());
+        var self = GroupMembers.peer(config.member(), config.advertise());
         RatisMeters.send(config.member().text(), config.meters());
-        RaftServer server = null;
+        RaftServer built = null;
         try {
             disk.requireToStart();
             StartFailure.requireListening(config);
-            PrivateFiles.createDirectories(storage);
-            boolean exists = LogOnDisk.prepare(config, seed.isPresent());
-            var machine = new ClusterStateMachine(
-                    states,
-                    keys,
-                    watch,
-                    snapshots,
-                    directory,
-                    new SnapshotTaker(snapshots, keys.sealer(), config.snapshotEntries(), disk, meters),
-                    config.timings().followerTimeout(),
-                    meters,
-                    cause -> failed.accept(disk.explain(cause)));
-            server = RaftServer.newBuilder()
-                    .setServerId(RaftPeerId.valueOf(config.member().text()))
-                    .setGroup(group)
-                    .setOption(exists ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
-                    .setProperties(RaftSettings.properties(config, storage.toFile()))
-                    .setParameters(RaftSettings.parameters(
-                            config.tls(), config.member(), machine, directory, new FormerManagers(states)))
-                    .setStateMachine(machine)
-                    .build();
-            return new RaftNode(
-                    config, server, group.getGroupId(), states, keys, watch, disk, meters, failed, exists, random);
+            PrivateFiles.createDirectories(GroupDirectories.storage(config.directory(), config.epoch()));
+            this.resumed = LogOnDisk.prepare(config, seed.isPresent());
+            built = build(
+                    RaftGroup.valueOf(groupId, first || seed.isPresent() ? List.of(self) : List.of()),
+                    new SnapshotStorage(seed),
+                    failed);
+            this.division = built.getDivision(groupId);
         } catch (IOException | RuntimeException e) {
-            stop(server);
-            throw StartFailure.of(config, disk.explain(e));
+            throw startFailed(built, e);
         }
+        this.server = built;
+        this.closedCheck = new ClosedMemberCheck(
+                division,
+                cause -> failed.accept(RaftException.temporary(
+                        "Raft has stopped on this manager after an error, which is in the daemon's log; it is started again",
+                        cause)));
+        this.calls = new RaftCalls(server, groupId, random);
+        this.group = new GroupMembers(division, calls);
+        this.log = new ReadableLog(division);
+        this.appender = new EntryAppender(calls, keys, this::leader);
+    }
+
+    private RaftServer build(RaftGroup members, SnapshotStorage snapshots, Consumer<Throwable> failed)
+            throws IOException {
+        var storage = GroupDirectories.storage(config.directory(), config.epoch());
+        var machine = new ClusterStateMachine(
+                states,
+                keys,
+                watch,
+                snapshots,
+                directory(),
+                new SnapshotTaker(snapshots, keys.sealer(), config.snapshotEntries(), disk, meters),
+                config.timings().followerTimeout(),
+                meters,
+                cause -> failed.accept(disk.explain(cause)));
+        return RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(config.member().text()))
+                .setGroup(members)
+                .setOption(resumed ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
+                .setProperties(RaftSettings.properties(config, storage.toFile()))
+                .setParameters(RaftSettings.parameters(
+                        config.tls(), config.member(), machine, directory(), new FormerManagers(states), loops))
+                .setStateMachine(machine)
+                .build();
+    }
+
+    private Path directory() {
+        return GroupDirectories.group(config.directory(), config.clusterId(), config.epoch());
     }
 
     /**
@@ -178,8 +157,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         try {
             server.start();
         } catch (IOException | RuntimeException e) {
-            stop(server);
-            throw StartFailure.of(config, disk.explain(e));
+            throw startFailed(server, e);
         }
         watch.start(
                 () -> {
@@ -193,14 +171,15 @@ public final class RaftNode implements Proposer, AutoCloseable {
     }
 
     /** A server that started only partly must release its port, so that the start can be retried. */
-    private static void stop(@Nullable RaftServer server) {
-        try {
-            if (server != null) {
-                server.close();
+    private RaftException startFailed(@Nullable RaftServer partly, Exception cause) {
+        try (loops) {
+            if (partly != null) {
+                partly.close();
             }
         } catch (IOException | RuntimeException e) {
             LOG.log(WARNING, "a member that did not start did not stop cleanly: {0}", e);
         }
+        return StartFailure.of(config, disk.explain(cause));
     }
 
     @Override
@@ -245,10 +224,6 @@ public final class RaftNode implements Proposer, AutoCloseable {
 
     /** The leader's node id, as far as this member knows. */
     public Optional<String> leader() {
-        return leader(division);
-    }
-
-    private static Optional<String> leader(RaftServer.Division division) {
         return Optional.ofNullable(division.getInfo().getLeaderId())
                 .map(GroupMembers::id)
                 .map(MemberId::nodeId);
@@ -270,8 +245,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
 
     /** The ids of the data keys that this member's log and snapshots may name. */
     public Set<String> neededKeys() {
-        var group = GroupDirectories.group(config.directory(), config.clusterId(), config.epoch());
-        long snapshot = SnapshotStorage.oldestIn(GroupDirectories.snapshots(group));
+        long snapshot = SnapshotStorage.oldestIn(GroupDirectories.snapshots(directory()));
         return keys.needed(Math.min(snapshot, log.firstIndex()));
     }
 
@@ -311,7 +285,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     @Override
     public void close() {
         watch.close();
-        try {
+        try (loops) {
             RatisClose.close(server, server.getId().toString(), CLOSE_TIMEOUT);
         } catch (IOException e) {
             throw new RaftException("Raft did not stop cleanly: " + e.getMessage(), e);

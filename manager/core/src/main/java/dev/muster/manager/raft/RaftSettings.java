@@ -3,11 +3,11 @@ package dev.muster.manager.raft;
 import dev.muster.manager.raft.ratis.AcknowledgementLimit;
 import dev.muster.manager.raft.ratis.AnnouncingRpc;
 import dev.muster.manager.raft.ratis.DurableAnswers;
+import dev.muster.manager.raft.ratis.EventLoops;
 import dev.muster.manager.raft.ratis.RatisExit;
 import dev.muster.pki.RevokedNodes;
 import dev.muster.pki.TlsContexts;
 import java.io.File;
-import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,11 +18,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
-import org.apache.ratis.thirdparty.io.netty.channel.epoll.Epoll;
-import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollServerSocketChannel;
-import org.apache.ratis.thirdparty.io.netty.channel.socket.InternetProtocolFamily;
-import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -91,18 +86,22 @@ final class RaftSettings {
     }
 
     /**
-     *
      * @param group the group's directory
      * @param revoked nodes that are no longer managers, whatever their certificate says: checked at each handshake, and
      *     for each message after it
      */
     static Parameters parameters(
-            TlsContexts tls, MemberId self, BaseStateMachine machine, Path group, RevokedNodes revoked) {
+            TlsContexts tls,
+            MemberId self,
+            BaseStateMachine machine,
+            Path group,
+            RevokedNodes revoked,
+            EventLoops loops) {
         var parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.managersOnly(revoked), true));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, _) -> builder.channelFactory(RaftSettings::ipv4Listener)
+                (builder, _) -> loops.serve(builder)
                         .intercept(new AcknowledgementLimit(machine))
                         .intercept(new DurableAnswers(machine, group))
                         .intercept(new CallerCheck(revoked, self))
@@ -110,16 +109,6 @@ final class RaftSettings {
                         // take long.
                         .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS));
         return parameters;
-    }
-
-    /**
-     * Netty's default socket would accept IPv6 on 0.0.0.0 too, past the guards and firewall rules, which cover IPv4.
-     * The channel must fit the event loops of Ratis, which are epoll's if that is available.
-     */
-    private static ServerChannel ipv4Listener() {
-        return Epoll.isAvailable()
-                ? new EpollServerSocketChannel(InternetProtocolFamily.IPv4)
-                : new NioServerSocketChannel(SelectorProvider.provider(), InternetProtocolFamily.IPv4);
     }
 
     private static void timings(RaftProperties properties, RaftTimings timings) {
@@ -207,16 +196,13 @@ final class RaftSettings {
         RaftServerConfigKeys.ThreadPool.setClientSize(properties, 4);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolCached(properties, true);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolSize(properties, 4);
-        GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
-        GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);
-        GrpcConfigKeys.Client.setWorkerGroupSize(properties, 2);
+        EventLoops.configure(properties);
         RaftServerConfigKeys.DataStream.setAsyncRequestThreadPoolSize(properties, 1);
         RaftServerConfigKeys.DataStream.setAsyncWriteThreadPoolSize(properties, 1);
     }
 
     private static void transport(RaftProperties properties, RaftConfig config) {
         RaftConfigKeys.Rpc.setType(properties, new AnnouncingRpc());
-        GrpcConfigKeys.setUseEpoll(properties, true);
         GrpcConfigKeys.Server.setHost(properties, config.listen().getHostString());
         GrpcConfigKeys.Server.setPort(properties, config.listen().getPort());
         // Ratis requires a megabyte more than the size of a record.

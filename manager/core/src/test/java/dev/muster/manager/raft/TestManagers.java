@@ -113,16 +113,17 @@ final class TestManagers implements AutoCloseable {
         var keys = KeyRing.exists(home)
                 ? KeyRing.open(home, Optional.empty(), random)
                 : KeyRing.create(home, Optional.empty(), random);
+        return start(id, true, keys);
+    }
+
+    private Manager start(String id, boolean first, KeyRing keys) {
         var states = new ClusterStates();
         var terms = new Terms();
         var failures = new CopyOnWriteArrayList<Throwable>();
-        return remember(new Manager(
-                id,
-                RaftNode.first(config(id), keys, states, failures::add, random).start(terms),
-                states,
-                keys,
-                terms,
-                failures));
+        var raft = new RaftNode(config(id), first, keys, states, failures::add, random).start(terms);
+        var manager = new Manager(id, raft, states, keys, terms, failures);
+        running.add(manager);
+        return manager;
     }
 
     /** Starts the first manager, which leads when this returns. */
@@ -159,31 +160,13 @@ final class TestManagers implements AutoCloseable {
     Manager startJoining(String id, Manager member) {
         var keys = KeyRing.receive(
                 directory.resolve(id), member.keys().keys(), member.keys().active(), Optional.empty(), random);
-        var states = new ClusterStates();
-        var terms = new Terms();
-        var failures = new CopyOnWriteArrayList<Throwable>();
-        return remember(new Manager(
-                id,
-                RaftNode.resume(config(id), keys, states, failures::add, random).start(terms),
-                states,
-                keys,
-                terms,
-                failures));
+        return start(id, false, keys);
     }
 
     /** Starts a manager with what it has on its disk. */
     Manager resume(String id) {
         var keys = KeyRing.open(directory.resolve(id), Optional.empty(), random);
-        var states = new ClusterStates();
-        var terms = new Terms();
-        var failures = new CopyOnWriteArrayList<Throwable>();
-        return remember(new Manager(
-                id,
-                RaftNode.resume(config(id), keys, states, failures::add, random).start(terms),
-                states,
-                keys,
-                terms,
-                failures));
+        return start(id, false, keys);
     }
 
     /** From now on the manager belongs to the group of this epoch. */
@@ -235,11 +218,6 @@ final class TestManagers implements AutoCloseable {
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .until(condition::getAsBoolean);
-    }
-
-    private Manager remember(Manager manager) {
-        running.add(manager);
-        return manager;
     }
 
     /** The certificate that a node of the cluster shows, and the roots that it trusts. */

@@ -7,7 +7,7 @@
  *       {@link DurableAnswers}.
  *   <li>No start after a crash or a full disk: {@link LogTail}, {@link RaftMeta}, {@link KeptMembers},
  *       {@link ReceivedSnapshots}.
- *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks}.
+ *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks}, {@link EventLoops}.
  *   <li>Stops that are silent, hang, or end the process: {@link ClosedMemberCheck}, {@link RatisClose},
  *       {@link RatisExit}.
  *   <li>Metrics that only a global registry gets: {@link RatisMeters}.
