@@ -25,38 +25,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Everything that runs while this manager leads. It is registered with the term and ends with the term. */
-final class LeaderWork {
-    private final ManagerConfig config;
-    private final TlsContexts tls;
-    private final ManagerContext around;
-    private final RaftMembers members;
-    private final DataKeys dataKeys;
-    private final DispatcherEndpoint dispatcher;
-    private final LogBroker logs;
-    private final TaskWatch tasks;
-    private final FirstTerm firstTerm;
-
-    LeaderWork(
-            ManagerConfig config,
-            TlsContexts tls,
-            ManagerContext around,
-            RaftMembers members,
-            DataKeys dataKeys,
-            DispatcherEndpoint dispatcher,
-            LogBroker logs,
-            TaskWatch tasks,
-            FirstTerm firstTerm) {
-        this.config = config;
-        this.tls = tls;
-        this.around = around;
-        this.members = members;
-        this.dataKeys = dataKeys;
-        this.dispatcher = dispatcher;
-        this.logs = logs;
-        this.tasks = tasks;
-        this.firstTerm = firstTerm;
-    }
-
+record LeaderWork(
+        ManagerConfig config,
+        TlsContexts tls,
+        ManagerContext around,
+        RaftMembers members,
+        DataKeys dataKeys,
+        DispatcherEndpoint dispatcher,
+        LogBroker logs,
+        TaskWatch tasks,
+        FirstTerm firstTerm) {
     void begin(LeaderTerm term) {
         Stream.of(Orchestrators.loops(), Allocators.loops(), Schedulers.loops(), List.of(new RootRotationLoop()))
                 .flatMap(List::stream)

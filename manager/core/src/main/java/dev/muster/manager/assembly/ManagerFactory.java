@@ -18,19 +18,10 @@ import java.util.Optional;
 
 /**
  * The ways to start a manager: with a new cluster, by joining the managers of its cluster, or from its stored state.
+ *
+ * @param tls this node's identity; replaced when it is renewed
  */
-public final class ManagerFactory {
-    private final ManagerConfig config;
-    private final TlsContexts tls;
-    private final ManagerContext around;
-
-    /** @param tls this node's identity; replaced when it is renewed */
-    public ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerContext around) {
-        this.config = config;
-        this.tls = tls;
-        this.around = around;
-    }
-
+public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerContext around) {
     /** Whether the directory holds state to resume from. If not, the manager has to join like a new one. */
     public static boolean hasState(ManagerConfig config) {
         return MemberFile.load(config.directory()).isPresent();

@@ -11,24 +11,15 @@ import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /** Asks the existing managers to admit this one to the Raft group. Blocks. */
-final class ManagerJoin {
+record ManagerJoin(TlsContexts tls, EventLoopGroup loops, LongSupplier nanoTime) {
     private static final long CALL_SECONDS = 5;
     private static final Duration PAUSE = Duration.ofMillis(250);
-
-    private final TlsContexts tls;
-    private final EventLoopGroup loops;
-    private final LongSupplier nanoTime;
-
-    ManagerJoin(TlsContexts tls, EventLoopGroup loops, LongSupplier nanoTime) {
-        this.tls = tls;
-        this.loops = loops;
-        this.nanoTime = nanoTime;
-    }
 
     /**
      * Asks the managers in turn until one admits this manager: some may not know yet that it is allowed to join.
@@ -48,9 +39,7 @@ final class ManagerJoin {
                     return ask(address, request);
                 } catch (StatusRuntimeException e) {
                     answers.add(address + ": " + e.getStatus().getCode() + " "
-                            + (e.getStatus().getDescription() == null
-                                    ? ""
-                                    : e.getStatus().getDescription()));
+                            + Objects.requireNonNullElse(e.getStatus().getDescription(), ""));
                 }
             }
             if (nanoTime.getAsLong() - deadline >= 0 || Thread.currentThread().isInterrupted()) {

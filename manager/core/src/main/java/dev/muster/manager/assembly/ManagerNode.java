@@ -110,9 +110,8 @@ public final class ManagerNode implements AutoCloseable {
         var raft = new RaftNode(raftConfig, keys, states, cause -> failed(around, cause), sources.secureRandom());
         this.raft = raft;
         this.members = new RaftMembers(raft);
-        var managers = known;
         Supplier<Optional<String>> otherLeader =
-                () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(managers::addressOfNode);
+                () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(known::addressOfNode);
         var usages = new UsageStore(sources.nanoTime());
         var dispatcher = new DispatcherEndpoint(
                 sources.clock(), sources.nanoTime(), sources.random().split(), otherLeader, usages::hear);
@@ -159,17 +158,9 @@ public final class ManagerNode implements AutoCloseable {
                         legacy));
     }
 
-    /**
-     * Starts the Raft member, and then the server.
-     *
-     * @throws ManagerFailure if that fails; then no part of the manager runs
-     */
+    /** Starts the Raft member, and then the server. If that fails, no part of the manager runs. */
     void start() {
-        try {
-            raft.start(terms);
-        } catch (RaftException e) {
-            throw new ManagerFailure(String.valueOf(e.getMessage()), e);
-        }
+        raft.start(terms);
         readiness.start();
         lockWatch.start();
         try {
@@ -267,7 +258,7 @@ public final class ManagerNode implements AutoCloseable {
     }
 
     /** The term in which this manager leads, with its loops and their reasons; empty while another leads. */
-    public Optional<LeaderTerm> term() {
+    Optional<LeaderTerm> term() {
         return terms.current();
     }
 

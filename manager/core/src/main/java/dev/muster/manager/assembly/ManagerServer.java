@@ -93,10 +93,6 @@ final class ManagerServer implements AutoCloseable {
         }
     }
 
-    int port() {
-        return server.getPort();
-    }
-
     /** Running calls get a moment to finish. */
     @Override
     public void close() {

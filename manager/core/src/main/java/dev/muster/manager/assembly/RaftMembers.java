@@ -15,17 +15,11 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** The members of this manager's group and the disk of its log, implemented with Raft. Any thread. */
-final class RaftMembers implements RaftGroup, LogDisk {
+record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
     private static final System.Logger LOG = System.getLogger(RaftMembers.class.getName());
 
     /** The silence reported for a member that Raft has not contacted yet. */
     private static final Duration NEVER_HEARD = Duration.ofDays(1);
-
-    private final RaftNode raft;
-
-    RaftMembers(RaftNode raft) {
-        this.raft = raft;
-    }
 
     @Override
     public String self() {

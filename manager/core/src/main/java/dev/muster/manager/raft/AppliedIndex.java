@@ -1,7 +1,6 @@
 package dev.muster.manager.raft;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -13,14 +12,10 @@ final class AppliedIndex {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
     private volatile long index = -1;
-    private final AtomicInteger waiting = new AtomicInteger();
 
     /** Notes that the state has all entries up to this index. */
     void reached(long next) {
         index = next;
-        if (waiting.get() == 0) {
-            return;
-        }
         lock.lock();
         try {
             moved.signalAll();
@@ -37,13 +32,11 @@ final class AppliedIndex {
         long nanos = atMost.toNanos();
         lock.lockInterruptibly();
         try {
-            waiting.incrementAndGet();
             while (index < wanted && nanos > 0) {
                 nanos = moved.awaitNanos(nanos);
             }
             return index >= wanted;
         } finally {
-            waiting.decrementAndGet();
             lock.unlock();
         }
     }

@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -84,9 +83,9 @@ public final class BackupFile {
         source.unlockKey()
                 .ifPresentOrElse(
                         unlock -> header.setSealedKey(
-                                sealer(UNLOCK_KEY, unlock, random).seal(key, KEY_PLACE)),
+                                Sealer.of(UNLOCK_KEY, unlock, random).seal(key, KEY_PLACE)),
                         () -> header.setKey(ByteString.copyFrom(key)));
-        var sealer = sealer(FILE_KEY, key, random);
+        var sealer = Sealer.of(FILE_KEY, key, random);
         var headerBytes = header.build().toByteArray();
         var keys = KeyRingContents.newBuilder()
                 .addAllKeys(source.keys().keys())
@@ -121,7 +120,7 @@ public final class BackupFile {
                 throw new UnreadableLogException("backup " + file + " has format " + header.getFormat()
                         + ", this manager reads " + FORMAT + ": run a newer version");
             }
-            var sealer = sealer(FILE_KEY, fileKey(header, unlockKey, random), random);
+            var sealer = Sealer.of(FILE_KEY, fileKey(header, unlockKey, random), random);
             var sealedKeys = SnapshotFile.readRecord(in);
             var keys = KeyRingContents.parseFrom(sealer.open(Sealed.parseFrom(sealedKeys), headerBytes));
             long before = LINE.length + SnapshotFile.recordBytes(headerBytes) + SnapshotFile.recordBytes(sealedKeys);
@@ -149,10 +148,9 @@ public final class BackupFile {
 
     /** The key ring of a manager that is restored from a backup. */
     public static KeyRing restoreKeys(Path directory, Contents contents, RandomGenerator random) {
-        Collection<DataKey> keys = contents.keys();
         long version = contents.state().cluster().orElseThrow().getMeta().getVersion();
         var lock = contents.unlockKey().map(key -> new KeyRing.Lock(ByteString.copyFrom(key), version));
-        return KeyRing.receive(directory, keys, contents.activeKey(), lock, random);
+        return KeyRing.receive(directory, contents.keys(), contents.activeKey(), lock, random);
     }
 
     private static byte[] fileKey(BackupHeader header, Optional<byte[]> unlockKey, RandomGenerator random) {
@@ -163,17 +161,9 @@ public final class BackupFile {
                 () -> new LockedException("the backup is sealed, as the managers were locked: the unlock key that was"
                         + " valid then is needed"));
         try {
-            return sealer(UNLOCK_KEY, unlock, random).open(header.getSealedKey(), KEY_PLACE);
+            return Sealer.of(UNLOCK_KEY, unlock, random).open(header.getSealedKey(), KEY_PLACE);
         } catch (RaftException e) {
             throw new LockedException("invalid key: it does not open the backup");
         }
-    }
-
-    private static Sealer sealer(String id, byte[] key, RandomGenerator random) {
-        if (key.length != Sealer.KEY_BYTES) {
-            throw new RaftException("its key has " + key.length + " bytes, not " + Sealer.KEY_BYTES);
-        }
-        var named = new Sealer.NamedKey(id, ByteString.copyFrom(key));
-        return new Sealer(() -> named, wanted -> Optional.of(named).filter(_ -> wanted.equals(id)), random);
     }
 }

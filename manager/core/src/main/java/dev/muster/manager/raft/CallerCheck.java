@@ -14,7 +14,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -104,59 +104,33 @@ record CallerCheck(RevokedNodes revoked, MemberId self) implements ServerInterce
     }
 
     /** Checks the messages of a call that was let through. Called by one thread at a time. */
-    private final class CheckedListener<Q> extends SimpleForwardingServerCallListener<Q> {
+    private final class CheckedListener<Q> extends ForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private final Caller caller;
+        private final ServerCall.Listener<Q> handler;
         private boolean ended;
 
         private CheckedListener(ServerCall<Q, ?> call, Caller caller, ServerCall.Listener<Q> handler) {
-            super(handler);
             this.call = call;
             this.caller = caller;
+            this.handler = handler;
+        }
+
+        @Override
+        protected ServerCall.Listener<Q> delegate() {
+            return ended ? new ServerCall.Listener<>() {} : handler;
         }
 
         @Override
         public void onMessage(Q message) {
-            if (ended) {
-                return;
-            }
             var refusal = refusal(caller, message);
-            if (refusal.isPresent()) {
+            if (refusal.isPresent() && !ended) {
                 ended = true;
                 // Tell Ratis first, so that it does not answer on a closed call.
-                super.onCancel();
+                handler.onCancel();
                 call.close(refusal.get(), new Metadata());
-            } else {
-                super.onMessage(message);
             }
-        }
-
-        @Override
-        public void onHalfClose() {
-            if (!ended) {
-                super.onHalfClose();
-            }
-        }
-
-        @Override
-        public void onCancel() {
-            if (!ended) {
-                super.onCancel();
-            }
-        }
-
-        @Override
-        public void onComplete() {
-            if (!ended) {
-                super.onComplete();
-            }
-        }
-
-        @Override
-        public void onReady() {
-            if (!ended) {
-                super.onReady();
-            }
+            delegate().onMessage(message);
         }
     }
 }

@@ -60,7 +60,6 @@ final class ClusterStateMachine extends BaseStateMachine {
     private final PendingTruncations truncations = new PendingTruncations();
 
     /**
-     *
      * @param storage this member's snapshots
      * @param group the group's directory
      * @param followerTimeout how long to wait for followers that are behind: see {@link RaftTimings}
@@ -159,10 +158,19 @@ final class ClusterStateMachine extends BaseStateMachine {
         if (parts.incomplete() || !members.areOnDisk()) {
             return RaftLog.INVALID_LOG_INDEX;
         }
-        var followers = new Followers(getServer().join(), getGroupId(), followerTimeout);
         return snapshots
-                .next(states.current(), getLastAppliedTermIndex(), followers::need)
+                .next(states.current(), getLastAppliedTermIndex(), this::aFollowerNeeds)
                 .orElse(RaftLog.INVALID_LOG_INDEX);
+    }
+
+    private boolean aFollowerNeeds(long index) {
+        try {
+            return Follower.all(getServer().join().getDivision(getGroupId()).getInfo()).stream()
+                    .anyMatch(one -> one.matchIndex() < index && one.silence().compareTo(followerTimeout) < 0);
+        } catch (IOException e) {
+            // The group is about to be closed, or not there yet.
+            return false;
+        }
     }
 
     @Override

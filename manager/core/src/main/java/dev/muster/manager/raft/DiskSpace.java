@@ -37,7 +37,7 @@ public final class DiskSpace {
     private final Path directory;
     private final LongSupplier free;
 
-    private DiskSpace(Path directory, LongSupplier free) {
+    DiskSpace(Path directory, LongSupplier free) {
         this.directory = directory;
         this.free = free;
     }
@@ -46,11 +46,6 @@ public final class DiskSpace {
     static DiskSpace of(Path directory) {
         var file = directory.toFile();
         return new DiskSpace(directory, file::getUsableSpace);
-    }
-
-    /** Unlimited space, for tests that are not about disks. */
-    static DiskSpace unlimited() {
-        return new DiskSpace(Path.of(""), () -> Long.MAX_VALUE);
     }
 
     public long freeBytes() {

@@ -11,19 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Appends entries to the leader's log, sealed and split into records that Ratis accepts, and reports the outcome of
  * each. Called by one thread; outcomes come from Ratis' threads.
+ *
+ * @param leader the leader's node id, as far as it is known
  */
-final class EntryAppender implements ProposalQueue.Log {
-    private final RaftCalls calls;
-    private final KeyRing keys;
-    private final Supplier<Optional<String>> leader;
-
-    /** @param leader the leader's node id, as far as it is known */
-    EntryAppender(RaftCalls calls, KeyRing keys, Supplier<Optional<String>> leader) {
-        this.calls = calls;
-        this.keys = keys;
-        this.leader = leader;
-    }
-
+record EntryAppender(RaftCalls calls, KeyRing keys, Supplier<Optional<String>> leader) implements ProposalQueue.Log {
     @Override
     public void append(LogEntry entry, ProposalQueue.Outcome outcome) {
         var applied = new AppliedEntry(entry);

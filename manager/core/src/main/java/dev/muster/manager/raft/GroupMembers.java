@@ -60,16 +60,9 @@ public final class GroupMembers {
     /** How many committed entries each other member's log lacks; empty while this one does not lead. */
     public Map<MemberId, Long> lags() {
         var lags = new HashMap<MemberId, Long>();
-        var info = division.getInfo();
-        long[] matches = info.getFollowerMatchIndices();
-        var followers = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
-        // These are two separate reads: if the members change in between, the next call gets it right.
-        if (matches != null && matches.length == followers.size()) {
-            long committed = division.getRaftLog().getLastCommittedIndex();
-            for (int i = 0; i < matches.length; i++) {
-                var id = MemberId.parse(followers.get(i).getId().getId().toStringUtf8());
-                lags.put(id, Math.max(0, committed - matches[i]));
-            }
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        for (var follower : Follower.all(division.getInfo())) {
+            lags.put(follower.id(), Math.max(0, committed - follower.matchIndex()));
         }
         return lags;
     }

@@ -321,19 +321,11 @@ public final class KeyRing {
         return Optional.ofNullable(keys.get(id)).map(key -> new Sealer.NamedKey(id, key.getKey()));
     }
 
-    private Sealer kekSealer() {
-        var named = new Sealer.NamedKey(KEK_ID, ByteString.copyFrom(kek));
-        return new Sealer(() -> named, _ -> Optional.of(named), random);
-    }
-
     /** Reads the ring; false if its key-encryption key does not open it. */
     private boolean load(Sealed sealed) throws InvalidProtocolBufferException {
-        if (kek.length != Sealer.KEY_BYTES) {
-            return false;
-        }
         byte[] plain;
         try {
-            plain = kekSealer().open(sealed, PLACE);
+            plain = Sealer.of(KEK_ID, kek, random).open(sealed, PLACE);
         } catch (RaftException e) {
             return false;
         }
@@ -360,7 +352,7 @@ public final class KeyRing {
                 .setKekVersion(kekVersion)
                 .setIdentityKey(identityKey)
                 .build();
-        var sealed = kekSealer().seal(contents.toByteArray(), PLACE);
+        var sealed = Sealer.of(KEK_ID, kek, random).seal(contents.toByteArray(), PLACE);
         files.replace(directory.resolve(KEYS_FILE), sealed.toByteArray());
     }
 }

@@ -7,8 +7,9 @@ import dev.muster.manager.state.Leadership;
 import dev.muster.manager.state.LeadershipListener;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,6 @@ final class LeadershipWatch implements AutoCloseable {
 
     private static final Duration CLOSE_BOUND = Duration.ofSeconds(30);
 
-    /** A query for the current leadership status in Ratis. */
-    interface Probe {
-        /** The term in which this member leads and has applied all earlier entries; 0 if it does not. */
-        long leadingTerm();
-    }
-
     /** Creates and closes the proposer of a leadership. */
     interface Proposals {
         Leadership open(long term);
@@ -37,45 +32,32 @@ final class LeadershipWatch implements AutoCloseable {
         void close();
     }
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private @Nullable Thread thread;
-    private boolean signalled;
-    private boolean closed;
+    private final Semaphore signals = new Semaphore(0);
+    private volatile @Nullable Thread thread;
+    private volatile boolean closed;
 
-    void start(Probe probe, Proposals proposals, LeadershipListener listener) {
-        var follower = new Follower(probe, proposals, listener);
-        lock.lock();
-        try {
-            thread = Thread.ofPlatform().name("raft-leadership").daemon().start(() -> run(follower));
-        } finally {
-            lock.unlock();
-        }
+    /** @param leadingTerm the term in which this member leads and has applied all earlier entries; 0 if it does not */
+    void start(LongSupplier leadingTerm, Proposals proposals, LeadershipListener listener) {
+        var notifier = new Notifier(proposals, listener);
+        thread = Thread.ofPlatform().name("raft-leadership").daemon().start(() -> {
+            while (awaitSignal()) {
+                notifier.follow(leadingTerm.getAsLong());
+            }
+            notifier.follow(0);
+        });
     }
 
     /** Something about leadership may have changed: asks Ratis soon. */
     void changed() {
-        lock.lock();
-        try {
-            signalled = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        signals.release();
     }
 
     /** Ends an open leadership; the listener has been told when this returns. */
     @Override
     public void close() {
-        Thread running;
-        lock.lock();
-        try {
-            closed = true;
-            changed.signalAll();
-            running = thread;
-        } finally {
-            lock.unlock();
-        }
+        closed = true;
+        signals.release();
+        var running = thread;
         if (running != null) {
             try {
                 if (!running.join(CLOSE_BOUND)) {
@@ -87,39 +69,24 @@ final class LeadershipWatch implements AutoCloseable {
         }
     }
 
-    private void run(Follower follower) {
-        while (awaitSignal()) {
-            follower.follow(follower.probe.leadingTerm());
-        }
-        follower.follow(0);
-    }
-
     /** Waits for a signal, or until it is time to poll. False when the watch is closed. */
     private boolean awaitSignal() {
-        lock.lock();
         try {
-            long nanos = ASK_EVERY.toNanos();
-            while (!signalled && !closed && nanos > 0) {
-                nanos = changed.awaitNanos(nanos);
-            }
-            signalled = false;
+            var _ = signals.tryAcquire(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+            signals.drainPermits();
             return !closed;
         } catch (InterruptedException e) {
             return false;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Tells the listener of each leadership in turn. Runs on the watch's thread. */
-    private static final class Follower {
-        private final Probe probe;
+    private static final class Notifier {
         private final Proposals proposals;
         private final LeadershipListener listener;
         private @Nullable Leadership current;
 
-        Follower(Probe probe, Proposals proposals, LeadershipListener listener) {
-            this.probe = probe;
+        Notifier(Proposals proposals, LeadershipListener listener) {
             this.proposals = proposals;
             this.listener = listener;
         }

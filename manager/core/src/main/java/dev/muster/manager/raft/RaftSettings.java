@@ -9,6 +9,7 @@ import dev.muster.pki.RevokedNodes;
 import dev.muster.pki.TlsContexts;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -79,9 +80,9 @@ final class RaftSettings {
         // Every read asks the majority: a lease would trust clocks.
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
-        RaftServerConfigKeys.Read.setTimeout(properties, duration(10_000));
+        RaftServerConfigKeys.Read.setTimeout(properties, duration(Duration.ofSeconds(10)));
         // Ratis caches answers for clients that retry. Our client never retries, because it holds the future.
-        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, duration(1_000));
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, duration(Duration.ofSeconds(1)));
         return properties;
     }
 
@@ -114,27 +115,21 @@ final class RaftSettings {
     private static void timings(RaftProperties properties, RaftTimings timings) {
         // Ratis shuts itself down after a pause of a minute; a machine that was suspended has to go on by itself.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(10_000, TimeUnit.DAYS));
-        RaftServerConfigKeys.Rpc.setTimeoutMin(
-                properties, duration(timings.electionMin().toMillis()));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(
-                properties, duration(timings.electionMax().toMillis()));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
-                properties, duration(timings.firstElectionMin().toMillis()));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
-                properties, duration(timings.firstElectionMax().toMillis()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, duration(timings.electionMin()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, duration(timings.electionMax()));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, duration(timings.firstElectionMin()));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, duration(timings.firstElectionMax()));
         // By default, a leader that lost the majority waits ten seconds before it stands for election. But it may be
         // the only member with a complete log when the others come back, and it asks them first (pre-vote), so it
         // disturbs nobody.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                properties, duration(timings.electionMax().toMillis()));
-        RaftServerConfigKeys.Rpc.setRequestTimeout(
-                properties, duration(timings.request().toMillis()));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, duration(timings.electionMax()));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, duration(timings.request()));
     }
 
     private static void membership(RaftProperties properties) {
         // Ratis' default is three election timeouts, which turns away a joining member that is too busy to answer for
         // two seconds.
-        RaftServerConfigKeys.setStagingTimeout(properties, duration(30_000));
+        RaftServerConfigKeys.setStagingTimeout(properties, duration(Duration.ofSeconds(30)));
         // A new member votes when it is this many entries behind; Ratis' default of a thousand may be most of the log.
         RaftServerConfigKeys.setStagingCatchupGap(properties, 64);
     }
@@ -212,7 +207,7 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, MAX_MESSAGES_IN_FLIGHT);
     }
 
-    private static TimeDuration duration(long millis) {
-        return TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
+    private static TimeDuration duration(Duration time) {
+        return TimeDuration.valueOf(time.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -57,8 +57,6 @@ public final class ReadableLog {
     }
 
     private static Set<MemberId> ids(Collection<RaftPeer> peers) {
-        return peers.stream()
-                .map(peer -> MemberId.parse(peer.getId().toString()))
-                .collect(Collectors.toUnmodifiableSet());
+        return peers.stream().map(peer -> GroupMembers.id(peer.getId())).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -67,6 +67,15 @@ final class Sealer {
         random.nextBytes(salt);
     }
 
+    /** A sealer with a single key. */
+    static Sealer of(String id, byte[] key, RandomGenerator random) {
+        if (key.length != KEY_BYTES) {
+            throw new RaftException("its key has " + key.length + " bytes, not " + KEY_BYTES);
+        }
+        var named = new NamedKey(id, ByteString.copyFrom(key));
+        return new Sealer(() -> named, wanted -> Optional.of(named).filter(_ -> wanted.equals(id)), random);
+    }
+
     /**
      * Seals the bytes for one place: they open only with the same place given again.
      *

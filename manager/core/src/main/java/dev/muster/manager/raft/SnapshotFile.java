@@ -123,10 +123,6 @@ final class SnapshotFile {
         }
     }
 
-    static Loaded read(Path file, Sealer sealer) throws IOException {
-        return read(file, sealer, ClusterState.EMPTY);
-    }
-
     /**
      * Reads a snapshot from a stream's current position to its end.
      *

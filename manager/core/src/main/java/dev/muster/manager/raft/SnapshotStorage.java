@@ -2,7 +2,6 @@ package dev.muster.manager.raft;
 
 import dev.muster.manager.raft.disk.PrivateFiles;
 import dev.muster.manager.state.ClusterState;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,8 +79,7 @@ final class SnapshotStorage implements StateMachineStorage {
     }
 
     static Optional<Path> newestIn(Path directory) {
-        var found = list(directory);
-        return found.isEmpty() ? Optional.empty() : Optional.of(found.getLast());
+        return list(directory).reversed().stream().findFirst();
     }
 
     /** The index of the oldest snapshot; -1 if there is none. */
@@ -161,6 +159,6 @@ final class SnapshotStorage implements StateMachineStorage {
     }
 
     private static String name(Path file) {
-        return new File(file.toString()).getName();
+        return file.getFileName().toString();
     }
 }

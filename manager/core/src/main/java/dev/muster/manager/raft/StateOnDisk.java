@@ -70,7 +70,7 @@ public final class StateOnDisk {
         var newest = Files.isDirectory(snapshots) ? SnapshotStorage.newestIn(snapshots) : Optional.<Path>empty();
         var file = newest.or(() -> seed);
         if (file.isPresent()) {
-            var loaded = SnapshotFile.read(file.get(), sealer);
+            var loaded = SnapshotFile.read(file.get(), sealer, ClusterState.EMPTY);
             state = loaded.state();
             applied = loaded.index();
         }

@@ -11,6 +11,7 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Rejection;
 import dev.muster.manager.state.Verdict;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,10 @@ class ProposalQueueTest {
     private final List<Sent> sent = new CopyOnWriteArrayList<>();
 
     private final ProposalQueue queue = ProposalQueue.start(
-            TERM, new ClusterStates(), DiskSpace.unlimited(), (entry, outcome) -> sent.add(new Sent(entry, outcome)));
+            TERM,
+            new ClusterStates(),
+            new DiskSpace(Path.of(""), () -> Long.MAX_VALUE),
+            (entry, outcome) -> sent.add(new Sent(entry, outcome)));
     private final Map<String, ProposalResult> results = new ConcurrentHashMap<>();
 
     private record Sent(LogEntry entry, ProposalQueue.Outcome outcome) {

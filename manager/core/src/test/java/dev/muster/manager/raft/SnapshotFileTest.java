@@ -46,7 +46,7 @@ class SnapshotFileTest {
     void readsBackTheWrittenState() throws IOException {
         var state = state(3000);
         SnapshotFile.write(file, state, 4, 99, sealer, () -> false);
-        var loaded = SnapshotFile.read(file, sealer);
+        var loaded = SnapshotFile.read(file, sealer, ClusterState.EMPTY);
         assertThat(loaded.term()).isEqualTo(4);
         assertThat(loaded.index()).isEqualTo(99);
         assertThat(loaded.state().version()).isEqualTo(state.version());
@@ -57,7 +57,8 @@ class SnapshotFileTest {
     @Test
     void anEmptyStateFitsToo() throws IOException {
         SnapshotFile.write(file, ClusterState.EMPTY, 1, 0, sealer, () -> false);
-        assertThat(contents(SnapshotFile.read(file, sealer).state())).isEmpty();
+        assertThat(contents(SnapshotFile.read(file, sealer, ClusterState.EMPTY).state()))
+                .isEmpty();
     }
 
     @Test
@@ -102,7 +103,7 @@ class SnapshotFileTest {
 
     private void refuses(byte[] bytes) throws IOException {
         Files.write(file, bytes);
-        assertThatThrownBy(() -> SnapshotFile.read(file, sealer))
+        assertThatThrownBy(() -> SnapshotFile.read(file, sealer, ClusterState.EMPTY))
                 .isInstanceOfAny(RuntimeException.class, IOException.class);
     }
 
