@@ -4,6 +4,7 @@ import dev.muster.manager.raft.ratis.AcknowledgementLimit;
 import dev.muster.manager.raft.ratis.AnnouncingRpc;
 import dev.muster.manager.raft.ratis.DurableAnswers;
 import dev.muster.manager.raft.ratis.EventLoops;
+import dev.muster.manager.raft.ratis.NotReadyFilter;
 import dev.muster.manager.raft.ratis.RatisExit;
 import dev.muster.pki.RevokedNodes;
 import dev.muster.pki.TlsContexts;
@@ -64,6 +65,7 @@ final class RaftSettings {
     static {
         // Done here because every start of a member asks for its settings first.
         RatisExit.forbid();
+        NotReadyFilter.install();
     }
 
     private RaftSettings() {}

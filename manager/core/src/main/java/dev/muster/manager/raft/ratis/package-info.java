@@ -8,8 +8,8 @@
  *   <li>No start after a crash or a full disk: {@link LogTail}, {@link RaftMeta}, {@link KeptMembers},
  *       {@link ReceivedSnapshots}.
  *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks}, {@link EventLoops}.
- *   <li>Stops that are silent, hang, or end the process: {@link ClosedMemberCheck}, {@link RatisClose},
- *       {@link RatisExit}.
+ *   <li>Stops that are silent, log false errors, hang, or end the process: {@link ClosedMemberCheck},
+ *       {@link NotReadyFilter}, {@link RatisClose}, {@link RatisExit}.
  *   <li>Metrics that only a global registry gets: {@link RatisMeters}.
  * </ul>
  *
