@@ -12,6 +12,8 @@ import dev.muster.manager.state.ProposalResult;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The members of this manager's group and the disk of its log, implemented with Raft. Any thread. */
@@ -20,6 +22,9 @@ record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
 
     /** The silence reported for a member that Raft has not contacted yet. */
     private static final Duration NEVER_HEARD = Duration.ofDays(1);
+
+    /** As long as any request between members may take. */
+    private static final long PING_SECONDS = 3;
 
     @Override
     public String self() {
@@ -54,7 +59,9 @@ record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
         }
         members().stream()
                 .filter(member -> !member.id().equals(self()) && member.reachable())
-                .min(Comparator.comparing(Member::silence))
+                .sorted(Comparator.comparing(Member::silence))
+                .filter(this::answers)
+                .findFirst()
                 .ifPresent(successor -> {
                     LOG.log(INFO, "stopping: {0} leads from now on", successor.nodeId());
                     try {
@@ -65,6 +72,13 @@ record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
                         LOG.log(WARNING, "could not hand over the leadership: {0}", e.getMessage());
                     }
                 });
+    }
+
+    /** A member that has just stopped still counts as reachable, and a hand-over to it would wait for its timeout. */
+    private boolean answers(Member member) {
+        var answer = new CompletableFuture<Boolean>();
+        raft.ask(MemberId.parse(member.id()), answer::complete);
+        return answer.completeOnTimeout(false, PING_SECONDS, TimeUnit.SECONDS).join();
     }
 
     /**
