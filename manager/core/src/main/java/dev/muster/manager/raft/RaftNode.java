@@ -285,6 +285,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     @Override
     public void close() {
         watch.close();
+        closedCheck.awaitClosed();
         try (loops) {
             RatisClose.close(server, server.getId().toString(), CLOSE_TIMEOUT);
         } catch (IOException e) {

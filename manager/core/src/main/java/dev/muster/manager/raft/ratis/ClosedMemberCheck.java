@@ -1,5 +1,6 @@
 package dev.muster.manager.raft.ratis;
 
+import java.util.concurrent.locks.LockSupport;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
@@ -34,6 +35,16 @@ public final class ClosedMemberCheck {
         if ((state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) && !left && !reported) {
             reported = true;
             failed.accept(new IOException("the member is " + state));
+        }
+    }
+
+    /**
+     * Waits up to ten seconds while Ratis is closing the member by itself. That takes three seconds, in which the
+     * server's close returns at once, although the member's files are still locked. Any thread.
+     */
+    public void awaitClosed() {
+        for (int polls = 0; polls < 500 && division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING; polls++) {
+            LockSupport.parkNanos(this, 20_000_000);
         }
     }
 }
