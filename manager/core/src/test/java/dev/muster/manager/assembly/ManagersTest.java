@@ -8,19 +8,25 @@ import static dev.muster.manager.assembly.TestNodes.reachable;
 import static dev.muster.manager.assembly.TestNodes.setRole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateClusterRequest;
+import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.ManagerSuperseded;
+import dev.muster.manager.assembly.TestNodes.Running;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.recovery.ManagerRecovery;
+import dev.muster.pki.NodeIdentity;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -67,8 +73,7 @@ class ManagersTest {
                 .extracting(one -> node(third, one.id()).getManagerStatus().getLeader())
                 .containsExactly(true, false, false);
 
-        managers.running().remove(first);
-        first.manager().close();
+        managers.stop(first);
         createConfig(second, "after");
         assertThat(configs(third)).containsExactly("after", "by-0", "by-1", "by-2");
     }
@@ -85,8 +90,7 @@ class ManagersTest {
         await("it is out of the group", () -> !node(third, first.id()).hasManagerStatus());
         assertThat(node(third, first.id()).getRole()).isEqualTo(NodeRole.ROLE_WORKER);
         createConfig(third, "without");
-        managers.running().remove(first);
-        first.manager().close();
+        managers.stop(first);
         third.manager()
                 .control()
                 .nodes()
@@ -95,11 +99,18 @@ class ManagersTest {
                         .setForce(true)
                         .build());
         assertThat(configs(second)).containsExactly("without");
-        assertThatThrownBy(() -> managers.joining(
-                        List.of(second.config().advertise()), first.identity(), managers.config("again")))
-                .as("the certificate of a node that was removed")
-                .isInstanceOf(ManagerFailure.class)
-                .hasMessageContaining("was removed from the cluster");
+        assertRefused(first.identity(), managers.config("again"), second, "was removed from the cluster");
+    }
+
+    /** Each attempt asks once: a join with a timeout would ask again until that is over. */
+    private void assertRefused(NodeIdentity identity, ManagerConfig config, Running through, String... reasons) {
+        var factory = managers.factory(identity, config);
+        await("refused: " + List.of(reasons), () -> {
+            var failure =
+                    catchThrowable(() -> factory.join(List.of(through.config().advertise()), Duration.ZERO));
+            assertThat(failure).isInstanceOf(ManagerFailure.class);
+            return Stream.of(reasons).allMatch(failure.getMessage()::contains);
+        });
     }
 
     @Test
@@ -128,10 +139,12 @@ class ManagersTest {
         await("the level rises", () -> upgraded.manager().states().current().featureLevel() == 1);
         await("it rises everywhere", () -> second.manager().states().current().featureLevel() == 1);
         assertThat(configs(upgraded)).containsExactly("both");
-        assertThatThrownBy(() -> managers.join("old", second, 0))
-                .isInstanceOf(ManagerFailure.class)
-                .hasMessageContaining("the cluster has feature level 1")
-                .hasMessageContaining("run a newer version");
+        assertRefused(
+                TestNodes.enroll(second),
+                managers.config("old").withFeatureLevel(0),
+                second,
+                "the cluster has feature level 1",
+                "run a newer version");
     }
 
     @Test
@@ -185,8 +198,7 @@ class ManagersTest {
         var third = managers.join("m3", first);
         createConfig(second, "before");
         var member = node(first, third.id()).getManagerStatus().getRaftMemberId();
-        managers.running().remove(third);
-        third.manager().close();
+        managers.stop(third);
         createConfig(second, "meanwhile");
 
         var again =

@@ -19,6 +19,7 @@ import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.raft.Closing;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.pki.Enrollment;
 import dev.muster.pki.NodeIdentity;
@@ -76,7 +77,12 @@ final class TestNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        running.forEach(one -> one.manager().close());
+        // Side by side, because each waits for Ratis. The leader is last, so that it has nobody to hand over to.
+        var leaders = running.stream().filter(TestNodes::leads).toList();
+        running.removeAll(leaders);
+        for (var some : List.of(running, leaders)) {
+            Closing.all(some.stream().map(Running::manager).toList());
+        }
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 
@@ -146,16 +152,20 @@ final class TestNodes implements AutoCloseable {
                         NodeDescription.newBuilder().setHostname("m1").build()),
                 SOURCES);
         var config = config(name).withFeatureLevel(level);
-        var tls = new TlsContexts(cluster.identity(), Clock.systemUTC());
-        return remember(
-                new Running(cluster.identity(), config, new ManagerFactory(config, tls, around()).found(cluster)));
+        return remember(new Running(
+                cluster.identity(), config, factory(cluster.identity(), config).found(cluster)));
+    }
+
+    ManagerFactory factory(NodeIdentity identity, ManagerConfig config) {
+        return new ManagerFactory(config, new TlsContexts(identity, Clock.systemUTC()), around());
     }
 
     Running join(String name, Running through) {
-        return join(name, through, ClusterReducer.FEATURE_LEVEL);
+        return joining(List.of(through.config().advertise()), enroll(through), config(name));
     }
 
-    Running join(String name, Running through, int level) {
+    /** The identity of a new node that has the managers' token. */
+    static NodeIdentity enroll(Running through) {
         var token = through.manager()
                 .control()
                 .clusters()
@@ -165,12 +175,11 @@ final class TestNodes implements AutoCloseable {
         var identity = new Enrollment(SECURE, Clock.systemUTC(), System::nanoTime)
                 .enroll(managers, token, Availability.AVAILABILITY_ACTIVE, Duration.ofSeconds(10));
         assertThat(identity.role()).isEqualTo(NodeRole.ROLE_MANAGER);
-        return joining(managers, identity, config(name).withFeatureLevel(level));
+        return identity;
     }
 
     Running joining(List<String> managers, NodeIdentity identity, ManagerConfig config) {
-        var tls = new TlsContexts(identity, Clock.systemUTC());
-        var manager = new ManagerFactory(config, tls, around()).join(managers, Duration.ofSeconds(10));
+        var manager = factory(identity, config).join(managers, Duration.ofSeconds(10));
         var joined = remember(new Running(identity, config, manager));
         assertThat(manager.awaitMember(LONG)).as("it is a member").isTrue();
         return joined;

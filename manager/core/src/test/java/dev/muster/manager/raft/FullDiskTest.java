@@ -81,8 +81,7 @@ class FullDiskTest {
     @Test
     void nothingIsTakenUntilThereIsRoomAgainAndNothingAcknowledgedIsLost() throws Exception {
         var disk = mount("n1", 160);
-        var manager = managers.start("n1");
-        await("leading", manager::leads);
+        var manager = managers.startLeading("n1");
         var acknowledged = new ArrayList<String>();
         ProposalResult last = writeUntilRefused(manager, "first", acknowledged);
         assertThat(acknowledged).hasSizeGreaterThan(20);
@@ -106,8 +105,7 @@ class FullDiskTest {
         assertThat(manager.failures()).isEmpty();
 
         managers.stop(manager);
-        var restarted = managers.start("n1");
-        await("leading again", restarted::leads);
+        var restarted = managers.startLeading("n1");
         assertThat(restarted.raft().read().configs().keySet()).containsExactlyInAnyOrderElementsOf(acknowledged);
     }
 
@@ -115,8 +113,7 @@ class FullDiskTest {
     void aSnapshotThatHasNoRoomIsNotBegunAndTakenWhenThereIsSome() throws Exception {
         managers = new TestManagers(directory, 60);
         var disk = mount("n1", 160);
-        var manager = managers.start("n1");
-        await("leading", manager::leads);
+        var manager = managers.startLeading("n1");
         var acknowledged = new ArrayList<String>();
         // More than half of what is left then, but for what a snapshot must leave.
         for (int i = 0; i < 65; i++) {
@@ -134,8 +131,7 @@ class FullDiskTest {
                 () -> files("n1", "snapshot.").stream()
                         .anyMatch(file -> !file.toString().endsWith(".unfinished")));
         managers.stop(manager);
-        var restarted = managers.start("n1");
-        await("leading again", restarted::leads);
+        var restarted = managers.startLeading("n1");
         assertThat(restarted.raft().read().configs().keySet()).containsExactlyInAnyOrderElementsOf(acknowledged);
     }
 
@@ -150,13 +146,10 @@ class FullDiskTest {
 
     /** n1 leads; n3 is on a small disk. */
     private Manager startThree(int megabytes) throws Exception {
-        var first = managers.start("n1");
-        await("leading", first::leads);
-        managers.startJoining("n2", first);
-        first.raft().group().add(TestManagers.member("n2"), managers.address("n2"));
+        var first = managers.startLeading("n1");
+        managers.add("n2", first);
         mount("n3", megabytes);
-        managers.startJoining("n3", first);
-        first.raft().group().add(TestManagers.member("n3"), managers.address("n3"));
+        managers.add("n3", first);
         return first;
     }
 

@@ -121,8 +121,7 @@ class KeyRotationTest {
             int count = written.get();
             assertThat(first.states().current().configs()).hasSize(count);
             await("n2 has them", () -> second.states().current().configs().size() == count);
-            managers.stop(first);
-            managers.stop(second);
+            managers.stop(first, second);
             var again = managers.start("n1");
             var other = managers.start("n2");
             await("one leads", () -> again.leads() || other.leads());
@@ -156,8 +155,7 @@ class KeyRotationTest {
         assertThat(first.keys().keys()).extracting(DataKey::getId).containsExactly(next.getId());
 
         managers.stop(first);
-        var again = managers.start("n1");
-        await("leading again", again::leads);
+        var again = managers.startLeading("n1");
         assertThat(again.states().current().config("many-0")).isPresent();
         assertThat(again.keys().keys()).extracting(DataKey::getId).containsExactly(next.getId());
     }

@@ -58,10 +58,8 @@ class NewGroupTest {
     @Test
     void hasWhatWasAcknowledgedThoughTheSurvivorNeverHeardOfItsCommit() {
         managers = new TestManagers(directory, 20);
-        var first = managers.start("n1");
-        await("leading", first::leads);
-        var second = managers.startJoining("n2", first);
-        first.raft().group().add(TestManagers.member("n2"), managers.address("n2"));
+        var first = managers.startLeading("n1");
+        var second = managers.add("n2", first);
         assertThat(first.raft()
                         .propose(changes()
                                 .create(Cluster.newBuilder()
@@ -74,8 +72,7 @@ class NewGroupTest {
             assertThat(first.raft().propose(config("c" + i)).accepted()).isTrue();
         }
         // The last acknowledgement needed this follower's disk, but the follower may not know that it is committed.
-        managers.stop(second);
-        managers.stop(first);
+        managers.stop(second, first);
         var found = onDisk("n2");
         assertThat(found.configs()).hasSize(50);
         assertThat(found.version()).isEqualTo(51);
@@ -84,17 +81,14 @@ class NewGroupTest {
     @Test
     void beginsFromItsSeedAndGoesOnAfterRestartsAndIsClosedToTheOldOne() throws Exception {
         managers = new TestManagers(directory, 20);
-        var first = managers.start("n1");
-        await("leading", first::leads);
-        var second = managers.startJoining("n2", first);
-        first.raft().group().add(TestManagers.member("n2"), managers.address("n2"));
+        var first = managers.startLeading("n1");
+        var second = managers.add("n2", first);
         first.raft()
                 .propose(changes()
                         .create(Cluster.newBuilder().setId(TestManagers.CLUSTER).build())
                         .build());
         first.raft().propose(config("old"));
-        managers.stop(second);
-        managers.stop(first);
+        managers.stop(second, first);
 
         var state = StateOnDisk.read(managers.home("n1"), TestManagers.CLUSTER, 0, keys("n1"));
         var cluster =
@@ -122,8 +116,7 @@ class NewGroupTest {
 
         managers.stop(old);
         managers.epoch("n3", 9);
-        var third = managers.startJoining("n3", alone);
-        alone.raft().group().add(TestManagers.member("n3"), managers.address("n3"));
+        var third = managers.add("n3", alone);
         await("a new member has all", () -> third.states().current().configs().size() == 2);
     }
 

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.Cluster;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.manager.raft.TestManagers.Manager;
-import dev.muster.manager.raft.disk.GroupDirectories;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
@@ -47,8 +47,7 @@ class RaftNodeTest {
     @BeforeEach
     void start() {
         managers = new TestManagers(directory, SNAPSHOT_ENTRIES);
-        manager = managers.start("n1");
-        await("leading", manager::leads);
+        manager = managers.startLeading("n1");
     }
 
     @AfterEach
@@ -180,19 +179,17 @@ class RaftNodeTest {
 
     @Test
     void aLogOfFewButLargeEntriesHasASnapshotToo() {
-        var home = directory.resolve("large");
-        try (var others = new TestManagers(home, 1_000_000)) {
-            var leader = others.startLeading("n1");
-            for (int i = 0; i < 140; i++) {
-                assertThat(leader.raft()
-                                .propose(TestManagers.create("c" + i, 1_000_000))
-                                .accepted())
-                        .isTrue();
-            }
-            var snapshots =
-                    GroupDirectories.snapshots(GroupDirectories.group(others.home("n1"), TestManagers.CLUSTER, 0));
-            await("a snapshot", () -> SnapshotStorage.newestIn(snapshots).isPresent());
+        snapshotsOnlyAfter(1_000_000);
+        // One object, replaced over and over: the log grows, and the state stays quick to write.
+        assertThat(manager.raft().propose(TestManagers.create("c", 1_000_000)).accepted())
+                .isTrue();
+        for (int i = 1; i < 140; i++) {
+            var config = manager.states().current().config("c").orElseThrow().toBuilder();
+            config.getSpecBuilder().getAnnotationsBuilder().putLabels("number", "" + i);
+            var change = new ChangeSetBuilder(AT, "test").update(config.build());
+            assertThat(manager.raft().propose(change.build()).accepted()).isTrue();
         }
+        await("a snapshot", () -> !snapshots().isEmpty());
     }
 
     @Test
@@ -241,8 +238,7 @@ class RaftNodeTest {
         torn[whole.length + 2] = 42;
         Files.write(segment, torn);
 
-        manager = managers.start("n1");
-        await("leading", manager::leads);
+        manager = managers.startLeading("n1");
 
         assertThat(manager.states().current().secret("s1")).isPresent();
         assertThat(manager.raft().propose(create("s2")).accepted()).isTrue();
@@ -265,11 +261,17 @@ class RaftNodeTest {
                 .hasMessageContaining("damaged");
     }
 
+    private void snapshotsOnlyAfter(long entries) {
+        var cluster = Cluster.newBuilder().setId(TestManagers.CLUSTER);
+        cluster.getSpecBuilder().setSnapshotInterval(entries);
+        var change = new ChangeSetBuilder(AT, "test").create(cluster.build());
+        assertThat(manager.raft().propose(change.build()).accepted()).isTrue();
+    }
+
     private void restart() {
         managers.stop(manager);
         assertThat(manager.failures()).isEmpty();
-        manager = managers.start("n1");
-        await("leading", manager::leads);
+        manager = managers.startLeading("n1");
     }
 
     private Path openSegment() {

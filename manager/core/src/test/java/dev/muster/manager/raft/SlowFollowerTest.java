@@ -39,10 +39,9 @@ class SlowFollowerTest {
         try (var managers = new TestManagers(directory, 10_000);
                 var proxy = new StallingProxy(managers.port("n3"))) {
             managers.reachedThrough("n3", proxy);
-            var leader = managers.start("n1");
-            await("leading", leader::leads);
-            join(managers, leader, "n2");
-            var slow = join(managers, leader, "n3");
+            var leader = managers.startLeading("n1");
+            managers.add("n2", leader);
+            var slow = managers.add("n3", leader);
             await("n3 follows", () -> slow.raft().group().all().size() == 3);
             write(leader, 1);
 
@@ -75,10 +74,10 @@ class SlowFollowerTest {
                 var proxy = new StallingProxy(managers.port("n2"))) {
             managers.reachedThrough("n2", proxy);
             var leader = managers.startLeading("n1");
-            var slow = join(managers, leader, "n2");
+            var slow = managers.add("n2", leader);
             write(leader, 1);
             await("n2 follows", () -> number(slow) == 1);
-            var third = join(managers, leader, "n3");
+            var third = managers.add("n3", leader);
             await("n3 follows", () -> number(third) == 1);
 
             proxy.stall();
@@ -121,12 +120,6 @@ class SlowFollowerTest {
             assertThat(leader.raft().group().all()).hasSize(2);
             await("n2 has all", () -> number(joining) == 5);
         }
-    }
-
-    private static Manager join(TestManagers managers, Manager leader, String id) {
-        var joining = managers.startJoining(id, leader);
-        leader.raft().group().add(TestManagers.member(id), managers.address(id));
-        return joining;
     }
 
     /** One object, replaced over and over: the log grows, the state does not. */

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Managers of one cluster in this process: real Raft, real TLS, real files. */
@@ -201,14 +202,15 @@ final class TestManagers implements AutoCloseable {
         return running.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
     }
 
-    void stop(Manager manager) {
-        running.remove(manager);
-        manager.raft().close();
+    /** Stops them side by side. */
+    void stop(Manager... some) {
+        running.removeAll(List.of(some));
+        Closing.all(Stream.of(some).map(Manager::raft).toList());
     }
 
     @Override
     public void close() {
-        List.copyOf(running).forEach(this::stop);
+        stop(running.toArray(Manager[]::new));
     }
 
     static void await(String what, BooleanSupplier condition) {
