@@ -125,8 +125,8 @@ class ReleasedDataTest {
     }
 
     /** Starts a manager on its directory and looks at what it has once it leads. */
-    private <T> T led(ManagerConfig config, NodeIdentity identity, Function<ManagerNode, T> look) {
-        var around = new ManagerContext(
+    private <T> T whenLeading(ManagerConfig config, NodeIdentity identity, Function<ManagerNode, T> read) {
+        var context = new ManagerContext(
                 loops,
                 NO_REGISTRY,
                 cause -> {
@@ -136,9 +136,9 @@ class ReleasedDataTest {
                 SOURCES,
                 new SimpleMeterRegistry());
         var keys = ManagerKeys.open(config.directory(), Optional.empty(), SECURE);
-        try (var manager = new ManagerFactory(config, new TlsContexts(identity, THEN), around).resume(keys)) {
+        try (var manager = new ManagerFactory(config, new TlsContexts(identity, THEN), context).resume(keys)) {
             manager.awaitLeading();
-            return look.apply(manager);
+            return read.apply(manager);
         }
     }
 
@@ -148,8 +148,8 @@ class ReleasedDataTest {
         var config = config(directory.resolve("node-1/manager"));
         assertThat(ManagerFactory.hasState(config)).isTrue();
 
-        assertWhole(led(config, identity, manager -> manager.states().current()));
-        assertWhole(led(config, identity, manager -> manager.states().current()));
+        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
+        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
     }
 
     @Test
@@ -160,7 +160,7 @@ class ReleasedDataTest {
         var keys = ManagerKeys.open(config.directory(), Optional.empty(), SECURE);
 
         ManagerRecovery.force(config, self, keys, ClusterSpec.getDefaultInstance(), SOURCES);
-        assertWhole(led(config, identity, manager -> manager.states().current()));
+        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
     }
 
     @Test
@@ -172,7 +172,7 @@ class ReleasedDataTest {
         var self = new ManagerRecovery.Self(identity.nodeId(), identity.clusterId(), "host", "127.0.0.1");
 
         ManagerRecovery.restore(config, self, backup, SOURCES);
-        assertWhole(led(config, identity, manager -> manager.states().current()));
+        assertWhole(whenLeading(config, identity, manager -> manager.states().current()));
     }
 
     @Test

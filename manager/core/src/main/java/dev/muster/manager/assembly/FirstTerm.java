@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /** Whether this manager has been the leader at least once. Any thread. */
 final class FirstTerm {
     /** A group of one elects itself within a second; longer means that something is broken. */
-    private static final Duration BOUND = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final CountDownLatch begun = new CountDownLatch(1);
 
@@ -19,8 +19,8 @@ final class FirstTerm {
     /** Waits until this manager has led; throws {@link ManagerFailure} on timeout. */
     void await() {
         try {
-            if (!begun.await(BOUND.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new ManagerFailure("the first manager did not become leader within " + BOUND);
+            if (!begun.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new ManagerFailure("the first manager did not become leader within " + TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 record LeaderWork(
         ManagerConfig config,
         TlsContexts tls,
-        ManagerContext around,
+        ManagerContext context,
         RaftMembers members,
         DataKeys dataKeys,
         DispatcherEndpoint dispatcher,
@@ -38,10 +38,10 @@ record LeaderWork(
     void begin(LeaderTerm term) {
         Stream.of(Orchestrators.loops(), Allocators.loops(), Schedulers.loops(), List.of(new RootRotationLoop()))
                 .flatMap(List::stream)
-                .forEach(loop -> term.register(new TimedLoop(loop, around.meters())));
+                .forEach(loop -> term.register(new TimedLoop(loop, context.meters())));
         tasks.begin(term);
-        var clock = around.sources().clock();
-        var loops = around.loops();
+        var clock = context.sources().clock();
+        var loops = context.loops();
         var nodeId = tls.identity().nodeId();
         new MembershipUpdater(
                         term,
@@ -52,9 +52,9 @@ record LeaderWork(
                         config.advertise(),
                         config.raftAdvertise(),
                         clock,
-                        around.sources().nanoTime())
+                        context.sources().nanoTime())
                 .begin();
-        new EpochWatch(term, members, tls, loops, () -> around.failed().accept(new ManagerSuperseded())).begin();
+        new EpochWatch(term, members, tls, loops, () -> context.failed().accept(new ManagerSuperseded())).begin();
         new FullDiskHandover(term, members, members, tls, loops).begin();
         new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
         dispatcher.begin(term);

@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * @param tls this node's identity; replaced when it is renewed
  */
-public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerContext around) {
+public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerContext context) {
     /** Whether the directory holds state to resume from. If not, the manager has to join like a new one. */
     public static boolean hasState(ManagerConfig config) {
         return MemberFile.load(config.directory()).isPresent();
@@ -34,9 +34,9 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
      */
     public ManagerNode resume(ManagerKeys keys) {
         try {
-            var place = MemberFile.load(config.directory())
+            var stored = MemberFile.load(config.directory())
                     .orElseThrow(() -> new ManagerFailure(config.directory() + " holds no manager's state"));
-            return start(place, keys.ring());
+            return start(stored, keys.ring());
         } catch (RaftException e) {
             throw new ManagerFailure(String.valueOf(e.getMessage()), e);
         }
@@ -50,7 +50,7 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
         if (!config.unused()) {
             throw new ManagerFailure(config.directory() + " holds the state of another cluster: remove it first");
         }
-        var random = around.sources().secureRandom();
+        var random = context.sources().secureRandom();
         var member = MemberId.create(tls.identity().nodeId(), random);
         var lock = cluster.unlockKey().map(key -> new KeyRing.Lock(key.key(), 0));
         var keys = KeyRing.create(config.directory(), lock, random);
@@ -73,10 +73,10 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
      * @throws ManagerFailure if none of them admits this manager in time
      */
     public ManagerNode join(List<String> managers, Duration timeout) {
-        var random = around.sources().secureRandom();
+        var random = context.sources().secureRandom();
         var nodeId = tls.identity().nodeId();
         var member = MemberId.create(nodeId, random);
-        var answer = new ManagerJoin(tls, around.loops(), around.sources().nanoTime())
+        var answer = new ManagerJoin(tls, context.loops(), context.sources().nanoTime())
                 .ask(
                         managers,
                         JoinRaftRequest.newBuilder()
@@ -95,9 +95,9 @@ public record ManagerFactory(ManagerConfig config, TlsContexts tls, ManagerConte
         return start(MemberFile.store(config.directory(), member, answer.getEpoch()), keys);
     }
 
-    private ManagerNode start(MemberFile.Place place, KeyRing keys) {
+    private ManagerNode start(MemberFile.Contents stored, KeyRing keys) {
         try {
-            var manager = new ManagerNode(config, tls, place, keys, around);
+            var manager = new ManagerNode(config, tls, stored, keys, context);
             manager.start();
             return manager;
         } catch (RaftException e) {

@@ -68,7 +68,7 @@ import java.util.function.Supplier;
  */
 public final class ManagerNode implements AutoCloseable {
     /** The interval for checking whether this manager is a member. */
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final TlsContexts tls;
     private final TimeAndRandomness sources;
@@ -90,24 +90,25 @@ public final class ManagerNode implements AutoCloseable {
     private final ManagerServer server;
 
     /** Assembles the manager; it does nothing before {@link #start}. */
-    ManagerNode(ManagerConfig config, TlsContexts tls, MemberFile.Place place, KeyRing keys, ManagerContext around) {
+    ManagerNode(
+            ManagerConfig config, TlsContexts tls, MemberFile.Contents stored, KeyRing keys, ManagerContext context) {
         this.tls = tls;
         this.keys = keys;
-        this.sources = around.sources();
-        this.images = around.images();
+        this.sources = context.sources();
+        this.images = context.images();
         var nodeId = tls.identity().nodeId();
         var raftConfig = new RaftConfig(
                 config.directory(),
-                place.member(),
+                stored.member(),
                 tls.identity().clusterId(),
-                place.epoch(),
+                stored.epoch(),
                 config.raftListen(),
                 config.raftAdvertise(),
                 tls,
                 config.timings(),
                 config.snapshotEntries(),
-                around.meters());
-        var raft = new RaftNode(raftConfig, keys, states, cause -> failed(around, cause), sources.secureRandom());
+                context.meters());
+        var raft = new RaftNode(raftConfig, keys, states, cause -> failed(context, cause), sources.secureRandom());
         this.raft = raft;
         this.members = new RaftMembers(raft);
         Supplier<Optional<String>> otherLeader =
@@ -117,19 +118,19 @@ public final class ManagerNode implements AutoCloseable {
                 sources.clock(), sources.nanoTime(), sources.random().split(), otherLeader, usages::hear);
         var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
         var dataKeys = new RingKeys(keys, raft, sources.secureRandom());
-        var tasks = new TaskWatch(around.meters());
-        var work = new LeaderWork(config, tls, around, members, dataKeys, dispatcher, logs, tasks, firstTerm);
+        var tasks = new TaskWatch(context.meters());
+        var work = new LeaderWork(config, tls, context, members, dataKeys, dispatcher, logs, tasks, firstTerm);
         this.terms = new LeaderTerms(states, sources.clock(), sources.random().split(), work::begin);
         this.metrics = new ManagerMetrics(raft, states, terms, tasks, new ServiceMetrics(), dispatcher::sessions);
-        var peers = new PeerLinks(tls, around.loops());
+        var peers = new PeerLinks(tls, context.loops());
         var link = new LeaderLink(peers, otherLeader);
         this.usage = new ClusterUsage(usages, new UsageLink(link), sources.clock(), sources.nanoTime());
-        var log = new PeerLog(raft, place.epoch());
+        var log = new PeerLog(raft, stored.epoch());
         this.reads = new LinearizableReads(log, states, link, known::address);
         this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, sources.clock());
         this.proposer = new ProposalGate(
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
-        this.lockWatch = new LockWatch(keys, states, around.identitySeal());
+        this.lockWatch = new LockWatch(keys, states, context.identitySeal());
         var legacy = new LegacyExecEndpoint(logs::tell, states, sources.nanoTime(), sources.secureRandom());
         var calls =
                 new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
@@ -137,13 +138,13 @@ public final class ManagerNode implements AutoCloseable {
         this.control = control(throughLeader(new LeaderLogs(link), logs), nodes);
         var writer = new Writer(proposer, states, sources.clock());
         var admission = new NodeAdmission(
-                writer, sources.clock(), new Signers(outside(), sources.secureRandom(), sources.clock()));
+                writer, sources.clock(), new Signers(externalCa(), sources.secureRandom(), sources.clock()));
         // A request from another manager is meant for the agents connected here, so it is not forwarded again.
         var own = control(logs::read, nodes).logs();
         this.server = new ManagerServer(
                 config.listen(),
                 tls,
-                around.loops(),
+                context.loops(),
                 states,
                 List.of(
                         new NodeCaEndpoint(admission),
@@ -172,9 +173,9 @@ public final class ManagerNode implements AutoCloseable {
     }
 
     /** A manager with a full disk cannot continue, but can start again when there is free space. */
-    private static void failed(ManagerContext around, Throwable cause) {
+    private static void failed(ManagerContext context, Throwable cause) {
         boolean temporary = cause instanceof RaftException raft && raft.temporary();
-        around.failed().accept(temporary ? new ManagerFailure(String.valueOf(cause.getMessage()), cause) : cause);
+        context.failed().accept(temporary ? new ManagerFailure(String.valueOf(cause.getMessage()), cause) : cause);
     }
 
     private static LogSource throughLeader(LeaderLogs leader, LogBroker local) {
@@ -187,10 +188,10 @@ public final class ManagerNode implements AutoCloseable {
 
     private Control control(LogSource logs, NodeChannel nodes) {
         var random = sources.secureRandom();
-        return Control.of(proposer, states, images, logs, nodes, outside(), sources.clock(), random, random);
+        return Control.of(proposer, states, images, logs, nodes, externalCa(), sources.clock(), random, random);
     }
 
-    private CfsslAuthority outside() {
+    private CfsslAuthority externalCa() {
         return new CfsslAuthority(() -> Optional.of(tls.keyManager()));
     }
 
@@ -274,12 +275,12 @@ public final class ManagerNode implements AutoCloseable {
 
     /** Why no manager can lead, with the counts; empty if there is a leader or will be one. */
     public Optional<MissingQuorum> absence() {
-        return readiness.outlook().absence();
+        return readiness.leaderStatus().absence();
     }
 
     /** Since when this manager has heard of no leader; empty while there is one. */
     public Optional<Instant> leaderless() {
-        return readiness.outlook().leaderless();
+        return readiness.leaderStatus().leaderless();
     }
 
     /**
@@ -287,7 +288,7 @@ public final class ManagerNode implements AutoCloseable {
      */
     public boolean awaitCluster(Duration timeout) throws InterruptedException {
         long deadline = sources.nanoTime().getAsLong() + timeout.toNanos();
-        while (states.awaitVersion(1, LOOK).isEmpty()) {
+        while (states.awaitVersion(1, POLL_INTERVAL).isEmpty()) {
             if (!outage().isEmpty() || sources.nanoTime().getAsLong() - deadline >= 0) {
                 return false;
             }
@@ -307,7 +308,7 @@ public final class ManagerNode implements AutoCloseable {
                     || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(this, LOOK.toNanos());
+            LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());
         }
         return true;
     }

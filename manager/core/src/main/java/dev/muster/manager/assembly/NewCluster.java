@@ -116,8 +116,8 @@ public final class NewCluster {
                     .build();
         }
         try {
-            var outside = new RootUpdate(ExternalAuthority.NONE, random, sources.clock()).outsideRoot(spec);
-            return root.setCertificatePem(ByteString.copyFrom(Pem.certificates(List.of(outside))))
+            var externalCa = new RootUpdate(ExternalAuthority.NONE, random, sources.clock()).outsideRoot(spec);
+            return root.setCertificatePem(ByteString.copyFrom(Pem.certificates(List.of(externalCa))))
                     .build();
         } catch (TrustFailure e) {
             throw ControlFailure.invalid(String.valueOf(e.getMessage()));

@@ -60,8 +60,8 @@ record PeerLog(RaftNode raft, long epoch) implements ReadLog, TermProposer {
     }
 
     @Override
-    public void ask(String member, Consumer<Boolean> heard) {
-        raft.ask(MemberId.parse(member), heard);
+    public void ask(String member, Consumer<Boolean> answered) {
+        raft.ask(MemberId.parse(member), answered);
     }
 
     @Override

@@ -87,7 +87,7 @@ record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
      * leader.
      */
     private void awaitFirstEntry(long applied) {
-        for (int looks = 0; looks < 100 && (raft.leads() || raft.appliedIndex() <= applied); looks++) {
+        for (int polls = 0; polls < 100 && (raft.leads() || raft.appliedIndex() <= applied); polls++) {
             LockSupport.parkNanos(this, 10_000_000);
         }
     }

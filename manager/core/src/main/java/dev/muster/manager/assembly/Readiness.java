@@ -24,7 +24,7 @@ final class Readiness implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Readiness.class.getName());
 
     /** The interval between checks, and so the longest time that a returning manager may be without connections. */
-    private static final long LOOK_SECONDS = 2;
+    private static final long CHECK_SECONDS = 2;
 
     private final PeerLinks peers;
     private final Supplier<List<Peer>> managers;
@@ -33,7 +33,7 @@ final class Readiness implements AutoCloseable {
     private final LinearizableReads reads;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final InstantSource clock;
-    private volatile Outlook outlook = Outlook.LED;
+    private volatile LeaderStatus leaderStatus = LeaderStatus.HAS_LEADER;
 
     /**
      * The result of the last check for a leader.
@@ -41,8 +41,8 @@ final class Readiness implements AutoCloseable {
      * @param leaderless since when there has been no leader; empty while there is one
      * @param absence why there can be no leader; empty if there will be one
      */
-    record Outlook(Optional<Instant> leaderless, Optional<MissingQuorum> absence) {
-        static final Outlook LED = new Outlook(Optional.empty(), Optional.empty());
+    record LeaderStatus(Optional<Instant> leaderless, Optional<MissingQuorum> absence) {
+        static final LeaderStatus HAS_LEADER = new LeaderStatus(Optional.empty(), Optional.empty());
     }
 
     /**
@@ -75,14 +75,14 @@ final class Readiness implements AutoCloseable {
     private void run() {
         try {
             do {
-                look();
-            } while (!closed.await(LOOK_SECONDS, TimeUnit.SECONDS));
+                check();
+            } while (!closed.await(CHECK_SECONDS, TimeUnit.SECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void look() {
+    private void check() {
         try {
             peers.keep(managers.get().stream()
                     .filter(manager -> !manager.getNodeId().equals(nodeId))
@@ -90,24 +90,24 @@ final class Readiness implements AutoCloseable {
                     .collect(Collectors.toSet()));
             raft.keepLinks();
             if (raft.leader().isPresent()) {
-                outlook = Outlook.LED;
+                leaderStatus = LeaderStatus.HAS_LEADER;
             } else {
-                Optional<Instant> since = outlook.leaderless().or(() -> Optional.of(clock.instant()));
-                outlook = new Outlook(since, outlook.absence());
-                outlook = new Outlook(since, reads.absence());
+                Optional<Instant> since = leaderStatus.leaderless().or(() -> Optional.of(clock.instant()));
+                leaderStatus = new LeaderStatus(since, leaderStatus.absence());
+                leaderStatus = new LeaderStatus(since, reads.absence());
             }
         } catch (RuntimeException e) {
             LOG.log(WARNING, "the connections to other managers cannot be maintained: {0}", e.getMessage());
         }
     }
 
-    Outlook outlook() {
-        return outlook;
+    LeaderStatus leaderStatus() {
+        return leaderStatus;
     }
 
     /** Why there was no leader at the last check, and what to do; empty if there was one, or will be. */
     String outage() {
-        return outlook.absence().map(MissingQuorum::text).orElse("");
+        return leaderStatus.absence().map(MissingQuorum::text).orElse("");
     }
 
     @Override

@@ -21,9 +21,9 @@ final class LeadershipWatch implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LeadershipWatch.class.getName());
 
     /** Only a second line of defence; the fence keeps a leadership that is over from doing harm. */
-    private static final Duration ASK_EVERY = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private static final Duration CLOSE_BOUND = Duration.ofSeconds(30);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     /** Creates and closes the proposer of a leadership. */
     interface Proposals {
@@ -60,8 +60,8 @@ final class LeadershipWatch implements AutoCloseable {
         var running = thread;
         if (running != null) {
             try {
-                if (!running.join(CLOSE_BOUND)) {
-                    LOG.log(ERROR, "the end of a leadership takes longer than {0}", CLOSE_BOUND);
+                if (!running.join(CLOSE_TIMEOUT)) {
+                    LOG.log(ERROR, "the end of a leadership takes longer than {0}", CLOSE_TIMEOUT);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -72,7 +72,7 @@ final class LeadershipWatch implements AutoCloseable {
     /** Waits for a signal, or until it is time to poll. False when the watch is closed. */
     private boolean awaitSignal() {
         try {
-            var _ = signals.tryAcquire(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = signals.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             signals.drainPermits();
             return !closed;
         } catch (InterruptedException e) {

@@ -23,18 +23,19 @@ public final class MemberFile {
      *
      * @param epoch the cluster's epoch when the group was made: each epoch has a group, and a log, of its own
      */
-    public record Place(MemberId member, long epoch) {}
+    public record Contents(MemberId member, long epoch) {}
 
     /** Empty if the directory has nothing that a member could go on with. */
-    public static Optional<Place> load(Path directory) {
+    public static Optional<Contents> load(Path directory) {
         var file = directory.resolve(NAME);
         try {
             if (!Files.exists(file) || !KeyRing.exists(directory)) {
                 return Optional.empty();
             }
             var lines = Files.readString(file, StandardCharsets.UTF_8).strip().split("\n", 2);
-            var place = new Place(MemberId.parse(lines[0]), lines.length < 2 ? 0 : Long.parseUnsignedLong(lines[1]));
-            return Optional.of(place)
+            var stored =
+                    new Contents(MemberId.parse(lines[0]), lines.length < 2 ? 0 : Long.parseUnsignedLong(lines[1]));
+            return Optional.of(stored)
                     .filter(found -> hasLog(directory, found.epoch())
                             || Seed.at(directory, found.epoch()).isPresent());
         } catch (IOException e) {
@@ -45,12 +46,12 @@ public final class MemberFile {
     }
 
     /** Stores the member and epoch; they are on the disk when this returns. */
-    public static Place store(Path directory, MemberId member, long epoch) {
+    public static Contents store(Path directory, MemberId member, long epoch) {
         var text = member.text() + "\n" + Long.toUnsignedString(epoch) + "\n";
         try {
             PrivateFiles.createDirectories(directory);
             PrivateFiles.replace(directory.resolve(NAME), text.getBytes(StandardCharsets.UTF_8));
-            return new Place(member, epoch);
+            return new Contents(member, epoch);
         } catch (IOException e) {
             throw new RaftException("cannot write the member's id in " + directory + ": " + e.getMessage(), e);
         }

@@ -26,7 +26,7 @@ final class NativeGcm {
     /**
      * Below this size Java's own cipher is quick enough, and a manager with a small state need not load the library.
      */
-    static final int WORTH_BYTES = 16 * 1024;
+    static final int MIN_BYTES = 16 * 1024;
 
     private static final System.Logger LOG = System.getLogger(NativeGcm.class.getName());
     private static final String LIBRARY = "libcrypto.so.3";
@@ -98,11 +98,11 @@ final class NativeGcm {
     /**
      * The encrypted bytes followed by the tag, in the format of Java's cipher.
      *
-     * @param about additional data that is authenticated with them
+     * @param associatedData additional data that is authenticated with them
      */
-    byte[] seal(byte[] key, byte[] nonce, byte[] about, byte[] plain) throws GeneralSecurityException {
+    byte[] seal(byte[] key, byte[] nonce, byte[] associatedData, byte[] plain) throws GeneralSecurityException {
         var sealed = new byte[plain.length + TAG_BYTES];
-        run(key, nonce, about, plain, plain.length, sealed, true);
+        run(key, nonce, associatedData, plain, plain.length, sealed, true);
         return sealed;
     }
 
@@ -111,16 +111,16 @@ final class NativeGcm {
      *
      * @throws AEADBadTagException if any of the input was changed
      */
-    byte[] open(byte[] key, byte[] nonce, byte[] about, byte[] sealed) throws GeneralSecurityException {
+    byte[] open(byte[] key, byte[] nonce, byte[] associatedData, byte[] sealed) throws GeneralSecurityException {
         if (sealed.length < TAG_BYTES) {
             throw new AEADBadTagException("too short for a tag");
         }
         var plain = new byte[sealed.length - TAG_BYTES];
-        run(key, nonce, about, sealed, plain.length, plain, false);
+        run(key, nonce, associatedData, sealed, plain.length, plain, false);
         return plain;
     }
 
-    private void run(byte[] key, byte[] nonce, byte[] about, byte[] from, int length, byte[] to, boolean seal)
+    private void run(byte[] key, byte[] nonce, byte[] associatedData, byte[] from, int length, byte[] to, boolean seal)
             throws GeneralSecurityException {
         try (var arena = Arena.ofConfined()) {
             var secret = arena.allocateFrom(JAVA_BYTE, key);
@@ -130,7 +130,8 @@ final class NativeGcm {
                 check((int) init.invokeExact(
                         context, cipher, none, secret, arena.allocateFrom(JAVA_BYTE, nonce), seal ? 1 : 0));
                 var written = arena.allocate(JAVA_INT);
-                check((int) update.invokeExact(context, none, written, MemorySegment.ofArray(about), about.length));
+                check((int) update.invokeExact(
+                        context, none, written, MemorySegment.ofArray(associatedData), associatedData.length));
                 for (int at = 0; at < length; at += PIECE_BYTES) {
                     int piece = Math.min(PIECE_BYTES, length - at);
                     check((int) update.invokeExact(

@@ -132,22 +132,22 @@ final class Sealer {
             throws GeneralSecurityException {
         var secret = derive(key, nonce);
         var id = key.id().getBytes(StandardCharsets.UTF_8);
-        var about = ByteBuffer.allocate(id.length + place.length + 2)
+        var associatedData = ByteBuffer.allocate(id.length + place.length + 2)
                 .put((byte) FORMAT)
                 .put(id)
                 .put((byte) 0)
                 .put(place)
                 .array();
-        var quick = bytes.length >= NativeGcm.WORTH_BYTES ? NativeGcm.find() : Optional.<NativeGcm>empty();
-        if (quick.isPresent()) {
+        var libcrypto = bytes.length >= NativeGcm.MIN_BYTES ? NativeGcm.find() : Optional.<NativeGcm>empty();
+        if (libcrypto.isPresent()) {
             var counted = Arrays.copyOfRange(nonce, SALT_BYTES, SALT_BYTES + NONCE_BYTES);
             return mode == Cipher.ENCRYPT_MODE
-                    ? quick.get().seal(secret.getEncoded(), counted, about, bytes)
-                    : quick.get().open(secret.getEncoded(), counted, about, bytes);
+                    ? libcrypto.get().seal(secret.getEncoded(), counted, associatedData, bytes)
+                    : libcrypto.get().open(secret.getEncoded(), counted, associatedData, bytes);
         }
         var cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, secret, new GCMParameterSpec(TAG_BITS, nonce, SALT_BYTES, NONCE_BYTES));
-        cipher.updateAAD(about);
+        cipher.updateAAD(associatedData);
         return cipher.doFinal(bytes);
     }
 

@@ -47,11 +47,11 @@ public final class Seed {
     static Optional<Path> at(Path directory, long epoch) {
         return list(directory).stream()
                 .filter(seed -> seed.getFileName().toString().startsWith("seed-" + Long.toUnsignedString(epoch) + "_"))
-                .max(Comparator.comparingLong(seed -> place(seed).getIndex()));
+                .max(Comparator.comparingLong(seed -> position(seed).getIndex()));
     }
 
     /** The position at which the log of this seed begins. */
-    static TermIndex place(Path seed) {
+    static TermIndex position(Path seed) {
         var match = NAME.matcher(seed.getFileName().toString());
         if (!match.matches()) {
             throw new IllegalArgumentException("not the name of a seed: " + seed);

@@ -51,7 +51,7 @@ final class SnapshotStorage implements StateMachineStorage {
             }
         }
         if (seed.isPresent() && newestIn(directory).isEmpty()) {
-            Seed.copyTo(seed.get(), directory.resolve(name(Seed.place(seed.get()))));
+            Seed.copyTo(seed.get(), directory.resolve(name(Seed.position(seed.get()))));
         }
         find();
     }

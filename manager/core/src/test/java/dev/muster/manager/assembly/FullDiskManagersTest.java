@@ -48,8 +48,8 @@ class FullDiskManagersTest {
         var disk = Files.createDirectory(directory.resolve("small"));
         run("mount", "-t", "tmpfs", "-o", "size=160m,mode=700", "muster-test", disk.toString());
         try {
-            var told = new CopyOnWriteArrayList<Throwable>();
-            managers.onFailure(told::add);
+            var failures = new CopyOnWriteArrayList<Throwable>();
+            managers.onFailure(failures::add);
             var first = managers.found("small/m1", ClusterReducer.FEATURE_LEVEL);
             var second = managers.join("m2", first);
             var third = managers.join("m3", first);
@@ -62,19 +62,19 @@ class FullDiskManagersTest {
                 createConfig(through, "through-" + managers.running().indexOf(through));
             }
             assertThat(leads(first)).isFalse();
-            assertThat(told).isEmpty();
+            assertThat(failures).isEmpty();
 
             fill(disk.resolve("rest"), Long.MAX_VALUE);
-            for (int i = 0; told.isEmpty(); i++) {
+            for (int i = 0; failures.isEmpty(); i++) {
                 createConfig(second, "full-" + i, ByteString.copyFrom(new byte[400_000]));
             }
-            assertThat(told.getFirst())
+            assertThat(failures.getFirst())
                     .isInstanceOfSatisfying(
                             ManagerFailure.class,
                             failure -> assertThat(failure.temporary()).isTrue())
                     .hasMessageContaining("the disk of this manager is full");
             managers.stop(first);
-            assertThatThrownBy(() -> managers.restart(first, first.config(), told::add))
+            assertThatThrownBy(() -> managers.restart(first, first.config(), failures::add))
                     .isInstanceOfSatisfying(
                             ManagerFailure.class,
                             failure -> assertThat(failure.temporary()).isTrue());

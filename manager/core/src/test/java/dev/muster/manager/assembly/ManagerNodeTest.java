@@ -103,7 +103,7 @@ class ManagerNodeTest {
                         NodeDescription.newBuilder().setHostname("m1").build()),
                 SOURCES);
         identity = cluster.identity();
-        manager = new ManagerFactory(config, tls(identity), around()).found(cluster);
+        manager = new ManagerFactory(config, tls(identity), context()).found(cluster);
     }
 
     @AfterEach
@@ -112,7 +112,7 @@ class ManagerNodeTest {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).await(5, TimeUnit.SECONDS);
     }
 
-    private ManagerContext around() {
+    private ManagerContext context() {
         return TestNodes.context(loops, ManagerNodeTest::fail);
     }
 
@@ -285,7 +285,7 @@ class ManagerNodeTest {
         var token = workerToken();
         manager.close();
 
-        manager = new ManagerFactory(config, tls(identity), around())
+        manager = new ManagerFactory(config, tls(identity), context())
                 .resume(ManagerKeys.open(config.directory(), Optional.empty(), SECURE));
 
         assertThat(manager.awaitCluster(Duration.ofSeconds(20))).isTrue();
@@ -319,7 +319,7 @@ class ManagerNodeTest {
                         "",
                         NodeDescription.getDefaultInstance()),
                 SOURCES);
-        assertThatThrownBy(() -> new ManagerFactory(config, tls(again.identity()), around()).found(again))
+        assertThatThrownBy(() -> new ManagerFactory(config, tls(again.identity()), context()).found(again))
                 .isInstanceOf(ManagerFailure.class)
                 .hasMessageContaining("holds the state of another cluster");
     }
@@ -327,7 +327,7 @@ class ManagerNodeTest {
     @Test
     void aManagerThatCouldNotListenStartsOnceItCan() throws IOException, InterruptedException {
         manager.close();
-        var factory = new ManagerFactory(config, tls(identity), around());
+        var factory = new ManagerFactory(config, tls(identity), context());
         var keys = ManagerKeys.open(config.directory(), Optional.empty(), SECURE);
         try (var _ =
                 new ServerSocket(config.listen().getPort(), 1, config.listen().getAddress())) {

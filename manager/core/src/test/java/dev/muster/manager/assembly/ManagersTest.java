@@ -182,10 +182,10 @@ class ManagersTest {
         assertThat(node(alone, first.id()).hasManagerStatus()).isFalse();
 
         // These are two of the three former managers: they elect a leader, which finds out.
-        var told = new CopyOnWriteArrayList<Throwable>();
-        managers.restart(first, first.config(), told::add);
-        managers.restart(second, second.config(), told::add);
-        await("it stands down", () -> told.stream().anyMatch(one -> one instanceof ManagerSuperseded));
+        var failures = new CopyOnWriteArrayList<Throwable>();
+        managers.restart(first, first.config(), failures::add);
+        managers.restart(second, second.config(), failures::add);
+        await("it stands down", () -> failures.stream().anyMatch(one -> one instanceof ManagerSuperseded));
         assertThat(configs(alone)).containsExactly("after", "before");
         var joined = managers.join("m4", alone);
         assertThat(configs(joined)).containsExactly("after", "before");

@@ -96,7 +96,7 @@ final class TestNodes implements AutoCloseable {
         failed = listener;
     }
 
-    private ManagerContext around() {
+    private ManagerContext context() {
         return context(loops, cause -> failed.accept(cause));
     }
 
@@ -157,7 +157,7 @@ final class TestNodes implements AutoCloseable {
     }
 
     ManagerFactory factory(NodeIdentity identity, ManagerConfig config) {
-        return new ManagerFactory(config, new TlsContexts(identity, Clock.systemUTC()), around());
+        return new ManagerFactory(config, new TlsContexts(identity, Clock.systemUTC()), context());
     }
 
     Running join(String name, Running through) {

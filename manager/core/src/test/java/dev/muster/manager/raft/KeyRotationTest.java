@@ -74,9 +74,9 @@ class KeyRotationTest {
         activate(first, next);
         write(first, "new", ROLLED);
         // With each entry, a leader checks whether it can purge part of the log.
-        var looks = new AtomicInteger();
+        var polls = new AtomicInteger();
         await("the log behind the rotation is purged", () -> {
-            write(first, "look-" + looks.incrementAndGet(), 1);
+            write(first, "look-" + polls.incrementAndGet(), 1);
             return !first.raft().neededKeys().contains(former);
         });
 

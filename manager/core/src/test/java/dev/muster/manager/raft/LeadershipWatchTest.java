@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class LeadershipWatchTest {
-    private final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<String> events = new CopyOnWriteArrayList<>();
     private final AtomicLong leading = new AtomicLong();
     private final AtomicInteger failures = new AtomicInteger();
     private final LeadershipWatch watch = new LeadershipWatch();
@@ -29,12 +29,12 @@ class LeadershipWatchTest {
             if (failures.getAndDecrement() > 0) {
                 throw new IllegalStateException("failed on purpose");
             }
-            told.add("began " + leadership.term());
+            events.add("began " + leadership.term());
         }
 
         @Override
         public void leadershipEnded(Leadership leadership) {
-            told.add("ended " + leadership.term());
+            events.add("ended " + leadership.term());
         }
     };
 
@@ -49,14 +49,14 @@ class LeadershipWatchTest {
         leading.set(1);
         watch.changed();
         watch.changed();
-        await("the first", () -> told.contains("began 1"));
+        await("the first", () -> events.contains("began 1"));
         leading.set(4);
         watch.changed();
-        await("the second", () -> told.contains("began 4"));
+        await("the second", () -> events.contains("began 4"));
         leading.set(0);
         watch.changed();
-        await("the end", () -> told.contains("ended 4"));
-        assertThat(told)
+        await("the end", () -> events.contains("ended 4"));
+        assertThat(events)
                 .containsExactly(
                         "opened 1", "began 1", "closed", "ended 1", "opened 4", "began 4", "closed", "ended 4");
     }
@@ -65,9 +65,9 @@ class LeadershipWatchTest {
     void noticesByItselfWhatNobodyTells() {
         start();
         leading.set(1);
-        await("the beginning", () -> told.contains("began 1"));
+        await("the beginning", () -> events.contains("began 1"));
         leading.set(0);
-        await("the end", () -> told.contains("ended 1"));
+        await("the end", () -> events.contains("ended 1"));
     }
 
     @Test
@@ -75,9 +75,9 @@ class LeadershipWatchTest {
         start();
         leading.set(3);
         watch.changed();
-        await("the beginning", () -> told.contains("began 3"));
+        await("the beginning", () -> events.contains("began 3"));
         watch.close();
-        assertThat(told).last().isEqualTo("ended 3");
+        assertThat(events).last().isEqualTo("ended 3");
     }
 
     @Test
@@ -86,8 +86,8 @@ class LeadershipWatchTest {
         start();
         leading.set(2);
         watch.changed();
-        await("the beginning", () -> told.contains("began 2"));
-        assertThat(told).containsExactly("opened 2", "closed", "opened 2", "began 2");
+        await("the beginning", () -> events.contains("began 2"));
+        assertThat(events).containsExactly("opened 2", "closed", "opened 2", "began 2");
     }
 
     private void start() {
@@ -96,7 +96,7 @@ class LeadershipWatchTest {
                 new LeadershipWatch.Proposals() {
                     @Override
                     public Leadership open(long term) {
-                        told.add("opened " + term);
+                        events.add("opened " + term);
                         return new Leadership(term, new Proposer() {
                             @Override
                             public List<ProposalResult> propose(List<ChangeSet> changeSets) {
@@ -112,7 +112,7 @@ class LeadershipWatchTest {
 
                     @Override
                     public void close() {
-                        told.add("closed");
+                        events.add("closed");
                     }
                 },
                 listener);

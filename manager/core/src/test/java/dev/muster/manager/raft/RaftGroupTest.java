@@ -74,7 +74,7 @@ class RaftGroupTest {
         await("n1 was told", () -> !first.leads());
         assertThat(deposed.proposer().propose(TestManagers.create("late", 10)).accepted())
                 .isFalse();
-        assertThat(first.terms().told()).containsExactly("began 1", "ended 1");
+        assertThat(first.terms().events()).containsExactly("began 1", "ended 1");
 
         managers.stop(second);
         await("another leads", () -> first.leads() || third.leads());
@@ -111,8 +111,8 @@ class RaftGroupTest {
     @ParameterizedTest
     @CsvSource({"10, true", "100000, false"})
     void aNewMemberGetsAFreshSnapshotIfTheLogIsLongForTheSizeOfTheState(int configBytes, boolean fresh) {
-        try (var seldom = new TestManagers(directory.resolve("seldom"), 10_000)) {
-            var leader = seldom.startLeading("n1");
+        try (var rareSnapshots = new TestManagers(directory.resolve("seldom"), 10_000)) {
+            var leader = rareSnapshots.startLeading("n1");
             for (int i = 0; i < 150; i++) {
                 assertThat(leader.raft()
                                 .propose(TestManagers.create("c" + i, configBytes))
@@ -120,7 +120,7 @@ class RaftGroupTest {
                         .isTrue();
             }
 
-            var second = seldom.add("n2", leader);
+            var second = rareSnapshots.add("n2", leader);
 
             await("n2 has the state", () -> second.states().current().configs().size() == 150);
             assertThat(second.raft().log().firstIndex() > 100)
@@ -131,17 +131,17 @@ class RaftGroupTest {
 
     @Test
     void aWorkersCertificateDoesNotSpeakRaft() throws Exception {
-        assertThat(greeting(managers.tls("n9", NodeRole.ROLE_MANAGER)))
+        assertThat(firstByte(managers.tls("n9", NodeRole.ROLE_MANAGER)))
                 .as("the server's first byte to a manager")
                 .isNotNegative();
-        assertThatThrownBy(() -> greeting(managers.tls("w1", NodeRole.ROLE_WORKER)))
+        assertThatThrownBy(() -> firstByte(managers.tls("w1", NodeRole.ROLE_WORKER)))
                 .isInstanceOf(SSLException.class);
     }
 
     @Test
     void aManagerThatWasLetGoDoesNotSpeakRaftWithTheCertificateItHas() throws Exception {
         var former = managers.tls("n8", NodeRole.ROLE_MANAGER);
-        assertThat(greeting(former)).isNotNegative();
+        assertThat(firstByte(former)).isNotNegative();
         var demoted = new ChangeSetBuilder(TestManagers.AT, "test")
                 .create(Node.newBuilder()
                         .setId("n8")
@@ -149,7 +149,7 @@ class RaftGroupTest {
                         .setDemotedAt(Timestamps.of(Instant.now()))
                         .build());
         assertThat(first.raft().propose(demoted.build()).accepted()).isTrue();
-        assertThatThrownBy(() -> greeting(former)).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> firstByte(former)).isInstanceOf(SSLException.class);
     }
 
     @Test
@@ -182,7 +182,7 @@ class RaftGroupTest {
     }
 
     /** The first byte that the Raft port says to a peer with this identity. */
-    private int greeting(TlsContexts tls) throws Exception {
+    private int firstByte(TlsContexts tls) throws Exception {
         var context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[] {tls.keyManager()}, new TrustManager[] {tls.managersOnly()}, null);
         var address = managers.address("n1").split(":", -1);

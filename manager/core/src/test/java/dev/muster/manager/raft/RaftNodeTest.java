@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RaftNodeTest {
     private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
-    private static final String HUSH = "nobody may find this on the disk";
+    private static final String SECRET_TEXT = "nobody may find this on the disk";
     private static final long SNAPSHOT_ENTRIES = 50;
 
     @TempDir
@@ -70,7 +70,7 @@ class RaftNodeTest {
                         .getSpec()
                         .getData()
                         .toStringUtf8())
-                .isEqualTo(HUSH + " s1");
+                .isEqualTo(SECRET_TEXT + " s1");
         assertThat(manager.states().current().version()).isEqualTo(1);
         assertThat(manager.raft().propose(create("s2"))).isEqualTo(new ProposalResult.Accepted(2));
     }
@@ -204,7 +204,7 @@ class RaftNodeTest {
             for (var file : all.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
                         .as(file.toString())
-                        .doesNotContain(HUSH);
+                        .doesNotContain(SECRET_TEXT);
                 files++;
             }
         }
@@ -215,7 +215,7 @@ class RaftNodeTest {
     void leadershipIsToldOnceAndEndsBeforeTheNodeStops() {
         var proposer = manager.terms().open().orElseThrow().proposer();
         managers.stop(manager);
-        assertThat(manager.terms().told()).containsExactly("began 1", "ended 1");
+        assertThat(manager.terms().events()).containsExactly("began 1", "ended 1");
         assertThat(proposer.propose(create("late"))).isInstanceOf(ProposalResult.Refused.class);
         assertThat(manager.raft().propose(create("late"))).isInstanceOf(ProposalResult.NotLeader.class);
         assertThat(Thread.getAllStackTraces().keySet().stream()
@@ -303,7 +303,7 @@ class RaftNodeTest {
     }
 
     private static ChangeSet create(String id) {
-        return create(id, ByteString.copyFromUtf8(HUSH + " " + id));
+        return create(id, ByteString.copyFromUtf8(SECRET_TEXT + " " + id));
     }
 
     private static ChangeSet create(String id, int bytes) {

@@ -71,7 +71,7 @@ class SealerTest {
         assumeTrue(library.isPresent(), "needs libcrypto.so.3");
         var secret = random.generateSeed(32);
         var nonce = random.generateSeed(12);
-        for (int length : new int[] {0, 1, NativeGcm.WORTH_BYTES, 1_000_003}) {
+        for (int length : new int[] {0, 1, NativeGcm.MIN_BYTES, 1_000_003}) {
             var plain = new byte[length];
             new Random(length).nextBytes(plain);
             var cipher = Cipher.getInstance("AES/GCM/NoPadding");
@@ -88,7 +88,7 @@ class SealerTest {
 
     @Test
     void largeDataOpensOnlyWithItsOwnContext() {
-        var plain = new byte[3 * NativeGcm.WORTH_BYTES];
+        var plain = new byte[3 * NativeGcm.MIN_BYTES];
         var sealed = sealer.seal(plain, PLACE);
         assertThat(sealer(key).open(sealed, PLACE)).isEqualTo(plain);
         refuses(sealed, new byte[] {1, 2, 4});

@@ -73,18 +73,18 @@ final class TestManagers implements AutoCloseable {
 
     /** What the listener was told. */
     static final class Terms implements LeadershipListener {
-        private final List<String> told = new CopyOnWriteArrayList<>();
+        private final List<String> events = new CopyOnWriteArrayList<>();
         private volatile Optional<Leadership> open = Optional.empty();
 
         @Override
         public void leadershipBegan(Leadership leadership) {
-            told.add("began " + leadership.term());
+            events.add("began " + leadership.term());
             open = Optional.of(leadership);
         }
 
         @Override
         public void leadershipEnded(Leadership leadership) {
-            told.add("ended " + leadership.term());
+            events.add("ended " + leadership.term());
             open = Optional.empty();
         }
 
@@ -92,8 +92,8 @@ final class TestManagers implements AutoCloseable {
             return open;
         }
 
-        List<String> told() {
-            return told;
+        List<String> events() {
+            return events;
         }
     }
 

@@ -35,15 +35,15 @@ public final class PrivateFiles {
 
     /** Replaces the file's content: after a crash it is the old or the new, never a mixture. */
     public static void replace(Path file, byte[] content) throws IOException {
-        var beside = file.resolveSibling(file.getFileName() + ".new");
-        try (var channel = create(beside)) {
+        var temporary = file.resolveSibling(file.getFileName() + ".new");
+        try (var channel = create(temporary)) {
             var buffer = ByteBuffer.wrap(content);
             while (buffer.hasRemaining()) {
                 channel.write(buffer);
             }
             channel.force(true);
         }
-        move(beside, file);
+        move(temporary, file);
     }
 
     /** Renames a file whose content is on the disk, and syncs the new name to the disk too. */

@@ -1,7 +1,7 @@
 package dev.muster.manager.raft.ratis;
 
-import java.util.concurrent.locks.LockSupport;
 import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;

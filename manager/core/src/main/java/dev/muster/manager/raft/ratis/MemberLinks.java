@@ -44,7 +44,7 @@ public record MemberLinks(RaftServer.Division division) {
     public void ask(RaftPeerId other, Consumer<Boolean> answered) {
         var group = RaftGroupIdProto.newBuilder()
                 .setId(division.getGroup().getGroupId().toByteString());
-        var question = ReadIndexRequestProto.newBuilder()
+        var request = ReadIndexRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(division.getId().toByteString())
                         .setReplyId(other.toByteString())
@@ -53,7 +53,7 @@ public record MemberLinks(RaftServer.Division division) {
         try {
             var rpc = division.getRaftServer().getServerRpc();
             var _ = rpc.async()
-                    .readIndexAsync(question)
+                    .readIndexAsync(request)
                     .whenCompleteAsync(
                             (_, failure) -> {
                                 answered.accept(isAnswer(failure));

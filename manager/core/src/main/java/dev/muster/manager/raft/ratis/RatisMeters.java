@@ -52,27 +52,27 @@ public final class RatisMeters extends MetricRegistries {
     }
 
     @Override
-    public RatisMetricRegistry create(MetricRegistryInfo what) {
-        return registries.computeIfAbsent(what, this::registry);
+    public RatisMetricRegistry create(MetricRegistryInfo info) {
+        return registries.computeIfAbsent(info, this::registry);
     }
 
-    private RatisMetricRegistry registry(MetricRegistryInfo what) {
+    private RatisMetricRegistry registry(MetricRegistryInfo info) {
         // MEMBER@GROUP
-        var member = what.getPrefix().replaceFirst("@.*", "");
+        var member = info.getPrefix().replaceFirst("@.*", "");
         return new Registry(
-                what,
+                info,
                 Optional.ofNullable(members.get(member))
-                        .filter(_ -> what.getMetricsComponentName().equals(LOG)));
+                        .filter(_ -> info.getMetricsComponentName().equals(LOG)));
     }
 
     @Override
-    public boolean remove(MetricRegistryInfo what) {
-        return registries.remove(what) != null;
+    public boolean remove(MetricRegistryInfo info) {
+        return registries.remove(info) != null;
     }
 
     @Override
-    public Optional<RatisMetricRegistry> get(MetricRegistryInfo what) {
-        return Optional.ofNullable(registries.get(what));
+    public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
+        return Optional.ofNullable(registries.get(info));
     }
 
     @Override
@@ -93,25 +93,25 @@ public final class RatisMeters extends MetricRegistries {
     @Override
     public void addReporterRegistration(
             Consumer<RatisMetricRegistry> reporter, Consumer<RatisMetricRegistry> stopReporter) {
-        throw elsewhere();
+        throw unsupported();
     }
 
     @Override
     public void enableJmxReporter() {
-        throw elsewhere();
+        throw unsupported();
     }
 
     @Override
     public void enableConsoleReporter(TimeDuration rate) {
-        throw elsewhere();
+        throw unsupported();
     }
 
-    private static UnsupportedOperationException elsewhere() {
+    private static UnsupportedOperationException unsupported() {
         return new UnsupportedOperationException("Raft's metrics are reported with the daemon's other metrics");
     }
 
     /** @param meters the registry of the member that owns the log; empty if these metrics are not needed */
-    private record Registry(MetricRegistryInfo what, Optional<MeterRegistry> meters) implements RatisMetricRegistry {
+    private record Registry(MetricRegistryInfo info, Optional<MeterRegistry> meters) implements RatisMetricRegistry {
         @Override
         public Timekeeper timer(String name) {
             return meters.filter(_ -> name.equals(SYNC)).map(Registry::syncs).orElse(IDLE);
@@ -143,7 +143,7 @@ public final class RatisMeters extends MetricRegistries {
 
         @Override
         public MetricRegistryInfo getMetricRegistryInfo() {
-            return what;
+            return info;
         }
     }
 
