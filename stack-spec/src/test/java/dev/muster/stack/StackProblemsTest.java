@@ -2,9 +2,11 @@ package dev.muster.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.stack.document.Position;
+import dev.muster.stack.document.Value;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -162,7 +164,6 @@ class StackProblemsTest {
     }
 
     @Test
-    @Tag("slow")
     void aServiceHasNoMorePortsThanThereAre() {
         String ports = IntStream.range(0, 4)
                 .mapToObj(i -> "\"1-6553" + i + ":1-6553" + i + "\"")
@@ -170,6 +171,41 @@ class StackProblemsTest {
 
         assertThat(Stacks.service("ports: [" + ports + "]").problems())
                 .isEqualTo("f1.yml:1:97: the service has more than 196605 ports");
+    }
+
+    @Test
+    void rangesAreCountedWithoutBeingExpanded() {
+        String services = IntStream.range(0, 5000)
+                .mapToObj(i -> "  s" + i + ": {image: x, ports: [1-65535]}\n")
+                .collect(Collectors.joining());
+
+        assertThat(Stacks.of("services:\n" + services).problems())
+                .isEqualTo("f1.yml:5:26: the services together have more than 196605 ports");
+    }
+
+    @Test
+    void portsCountForEachServiceThatInheritsThem() {
+        String services = IntStream.range(0, 200)
+                .mapToObj(i -> "  s" + i + ": {extends: base}\n")
+                .collect(Collectors.joining());
+
+        assertThat(Stacks.of("services:\n  base: {image: x, ports: [1-1000]}\n" + services)
+                        .problems())
+                .isEqualTo("f1.yml:2:28: the services together have more than 196605 ports");
+    }
+
+    /** Repeated ports are found with a hash table, which takes quadratic time if their hash codes collide. */
+    @Test
+    void thePortsOfARangeHaveDifferentHashCodes() {
+        var empty = Value.Mapping.empty(Position.start("f"));
+        var codes = LongStream.rangeClosed(1, 5000)
+                .mapToObj(number -> Value.Scalar.of(empty.at(), number))
+                .map(number -> empty.with("target", number)
+                        .with("published", number)
+                        .bare()
+                        .hashCode());
+
+        assertThat(codes.distinct().count()).isEqualTo(5000);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import dev.muster.api.Service;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -186,6 +187,32 @@ class ServiceUpdateTest {
         assertThat(daemon.run("service update -d --publish-rm 8085 web").err())
                 .isEqualTo("warning: --publish-rm 8085 removes nothing: port 8085 is published for the container's port"
                         + " 80, so use --publish-rm 80\n");
+    }
+
+    @Test
+    void addsAndRemovesAllPortsThatThereAre() {
+        var all = updated("--publish-add 1-65535:1-65535");
+        assertThat(all.getEndpoint().getPortsCount()).isEqualTo(65_535);
+
+        var service = Service.newBuilder().setId("sid").setSpec(all);
+        daemon.on(ControlCalls.getService(), GetServiceResponse.newBuilder().setService(service).build());
+        assertThat(daemon.run("service update -d --publish-rm 2-65535 web")).isEqualTo(new Run(0, "web\n", ""));
+        var sent = daemon.requests().getLast().read(UpdateServiceRequest.parser());
+        assertThat(sent.getSpec().getEndpoint().getPortsList()).containsExactly(all.getEndpoint().getPorts(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "service update, --publish-add 1-65535, web",
+        "service update, --publish-rm target=1-65535, web",
+        "service create, --publish 1-65535, nginx",
+        "create, --publish 1-65535, nginx"
+    })
+    void refusesMorePortsThanThereAre(String command, String flag, String operand) {
+        daemon.on(ControlCalls.getService(), message("service {" + CURRENT + "}", GetServiceResponse.class));
+
+        assertThat(daemon.run(command + " " + (flag + " ").repeat(500) + operand))
+                .isEqualTo(new Run(1, "", "the command names more than 196605 ports\n"));
     }
 
     @ParameterizedTest

@@ -1,12 +1,13 @@
 package dev.muster.stack.document;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -183,10 +184,13 @@ public sealed interface Value {
             case Scalar scalar -> Optional.ofNullable(scalar.content());
             case Sequence sequence -> sequence.items().stream().map(Value::bare).toList();
             case Mapping mapping -> {
-                Map<String, Object> fields = new HashMap<>();
-                mapping.fields()
-                        .forEach((name, field) -> fields.put(name, field.value().bare()));
-                yield fields;
+                // A list, not a map: the hash code of a map is a sum, which thousands of ports have in common.
+                List<Object> fields = new ArrayList<>(List.of(kind()));
+                new TreeMap<>(mapping.fields()).forEach((name, field) -> {
+                    fields.add(name);
+                    fields.add(field.value().bare());
+                });
+                yield List.copyOf(fields);
             }
         };
     }

@@ -5,23 +5,20 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
 import java.net.InetAddress;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A port in the short form, {@code [[IP:][PUBLISHED]:]TARGET[/PROTOCOL]}, where published and target may be ranges.
  *
  * @param hostIp empty if none was given
- * @param ports one for each published port, ingress mode
+ * @param ports one for each published port, ingress mode; see {@link #range}
  */
 public record PortSpec(String hostIp, List<PortConfig> ports) {
 
-    /** A larger range is a mistake: only 65535 ports exist, and each port needs rules on every node. */
-    private static final int MAX = 65_536;
-
-    public PortSpec {
-        ports = List.copyOf(ports);
-    }
+    /** The number of all ports of the three protocols. A short text can name them many times. */
+    public static final int MAX_PORTS = 3 * 65_535;
 
     public static PortSpec parse(String text) {
         String rest = text;
@@ -57,18 +54,33 @@ public record PortSpec(String hostIp, List<PortConfig> ports) {
     }
 
     private static List<PortConfig> expand(String hostIp, Range targets, Range publishes, PortProtocol protocol) {
-        List<PortConfig> ports = new ArrayList<>();
-        int size = Math.min(MAX, Math.max(targets.size(), publishes.size()));
-        for (int i = 0; i < size; i++) {
-            ports.add(PortConfig.newBuilder()
-                    .setHostIp(PortAddresses.normal(hostIp))
-                    .setProtocol(protocol)
-                    .setTargetPort(targets.size() == 1 ? targets.first : targets.first + i)
-                    .setPublishedPort(publishes.first == 0 ? 0 : publishes.first + i)
-                    .setPublishMode(PublishMode.PUBLISH_INGRESS)
-                    .build());
-        }
-        return ports;
+        PortConfig first = PortConfig.newBuilder()
+                .setHostIp(PortAddresses.normal(hostIp))
+                .setProtocol(protocol)
+                .setTargetPort(targets.first)
+                .setPublishedPort(publishes.first)
+                .setPublishMode(PublishMode.PUBLISH_INGRESS)
+                .build();
+        return range(first, Math.max(targets.size(), publishes.size()), targets.size() == 1);
+    }
+
+    /** Consecutive ports. Each is built when it is read, so a caller can check the size before it pays for them. */
+    public static List<PortConfig> range(PortConfig first, int size, boolean sameTarget) {
+        return new AbstractList<>() {
+            @Override
+            public int size() {
+                return size;
+            }
+
+            @Override
+            public PortConfig get(int index) {
+                Objects.checkIndex(index, size);
+                return first.toBuilder()
+                        .setTargetPort(first.getTargetPort() + (sameTarget ? 0 : index))
+                        .setPublishedPort(first.getPublishedPort() == 0 ? 0 : first.getPublishedPort() + index)
+                        .build();
+            }
+        };
     }
 
     private static String address(String text, String whole) {

@@ -63,6 +63,9 @@ final class FileLoader {
         if (problems.none()) {
             filled = SchemaCheck.check(filled, version.orElseThrow().minor(), problems, noticed);
         }
+        if (problems.none()) {
+            Ports.checkCount((Value.Mapping) filled, problems);
+        }
         return problems.none()
                 ? Optional.of(
                         new Loaded(longForm((Value.Mapping) filled, version.orElseThrow()), replacements, context))

@@ -40,6 +40,9 @@ final class Inclusion {
             Optional<Value.Mapping> included = include(item, context);
             if (included.isPresent()) {
                 result = add(included.get(), result, item.at(), context);
+                if (!Ports.checkCount(result, context.problems())) {
+                    break;
+                }
             }
         }
         return result;

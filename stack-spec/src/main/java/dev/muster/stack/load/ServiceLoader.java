@@ -1,15 +1,12 @@
 package dev.muster.stack.load;
 
-import dev.muster.api.PortConfig;
 import dev.muster.stack.document.Dialect;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.ExtraHost;
 import dev.muster.stack.grammar.GoDuration;
-import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.ShellWords;
 import dev.muster.stack.grammar.SyntaxFailure;
-import dev.muster.stack.grammar.Vocabulary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,9 +17,6 @@ import java.util.stream.Stream;
 
 /** Converts one service, which has passed the schema check, to its long form. */
 final class ServiceLoader {
-
-    /** The number of all ports of the three protocols. */
-    private static final int MAX_PORTS = 3 * 65_535;
 
     private static final List<String> LISTS = List.of("dns", "dns_search", "expose", "group_add", "tmpfs");
     private static final List<String> UPDATE_DURATIONS = List.of("delay", "monitor");
@@ -55,7 +49,7 @@ final class ServiceLoader {
                 .change("healthcheck", value -> healthcheck((Value.Mapping) value))
                 .change("logging", value -> ((Value.Mapping) value).change("options", Forms::labels))
                 .change("networks", ServiceLoader::networks)
-                .change("ports", this::allPorts)
+                .change("ports", value -> Forms.each(value, Ports::expand))
                 .change("volumes", value -> Forms.each(value, volumes::load))
                 .change("shm_size", Forms::string)
                 .change("build", value -> build(value));
@@ -70,14 +64,7 @@ final class ServiceLoader {
         for (String key : List.of("volumes", "secrets", "configs")) {
             service = service.change(key, items -> Forms.distinct(items, Value::bare));
         }
-        return service.change("ports", ports -> Forms.distinct(ports, ServiceLoader::withDefaults));
-    }
-
-    private static Object withDefaults(Value value) {
-        Value.Mapping port = (Value.Mapping) value;
-        return port.with("mode", port.find("mode").orElse(Value.Scalar.of(port.at(), "ingress")))
-                .with("protocol", port.find("protocol").orElse(Value.Scalar.of(port.at(), "tcp")))
-                .bare();
+        return service.change("ports", ports -> Forms.distinct(ports, Ports::identity));
     }
 
     private static Value.Mapping withoutNulls(Value.Mapping mapping) {
@@ -226,40 +213,6 @@ final class ServiceLoader {
             return result;
         }
         return byName((Value.Sequence) value);
-    }
-
-    /** Expands the ports, up to a limit: a short text can name all ports many times. */
-    private Value allPorts(Value value) {
-        List<Value> ports = new ArrayList<>();
-        for (Value item : ((Value.Sequence) value).items()) {
-            ports(item).forEach(ports::add);
-            if (ports.size() > MAX_PORTS) {
-                context.problems().add(item.at(), "the service has more than " + MAX_PORTS + " ports");
-                break;
-            }
-        }
-        return new Value.Sequence(value.at(), ports);
-    }
-
-    private Stream<Value> ports(Value value) {
-        if (value instanceof Value.Mapping port) {
-            return Stream.of(port.without("app_protocol").without("name"));
-        }
-        return PortSpec.parse(((Value.Scalar) value).text()).ports().stream().map(port -> port(value, port));
-    }
-
-    private static Value port(Value written, PortConfig port) {
-        Value.Mapping mapping = Value.Mapping.empty(written.at())
-                .with("mode", Value.Scalar.of(written.at(), "ingress"))
-                .with("target", Value.Scalar.of(written.at(), (long) port.getTargetPort()));
-        if (!port.getHostIp().isEmpty()) {
-            mapping = mapping.with("host_ip", Value.Scalar.of(written.at(), port.getHostIp()));
-        }
-        if (port.getPublishedPort() != 0) {
-            mapping = mapping.with("published", Value.Scalar.of(written.at(), (long) port.getPublishedPort()));
-        }
-        return mapping.with(
-                "protocol", Value.Scalar.of(written.at(), Vocabulary.PORT_PROTOCOL.word(port.getProtocol())));
     }
 
     private static Value fileReference(Value value) {

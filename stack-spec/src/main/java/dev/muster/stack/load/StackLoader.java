@@ -71,6 +71,10 @@ public final class StackLoader {
             merged = merged == null
                     ? file.get()
                     : FileMerge.merge(loaded.get().replacements().clear(merged), file.get(), context);
+            // Later files and extends add ports to those of one file.
+            if (!Ports.checkCount(merged, context.problems())) {
+                return Optional.empty();
+            }
         }
         return Optional.ofNullable(merged);
     }

@@ -60,7 +60,7 @@ record RunSpec(Arguments flags, Console console) {
                 .addAllVolumesFrom(flags.list("volumes-from"))
                 .addAllSecurityOpt(each("security-opt", this::withProfile))
                 .setShmSize(given("shm-size", flags::bytes));
-        each("publish", PublishOption::parse).forEach(spec::addAllPorts);
+        spec.addAllPorts(PublishOption.parseAll(flags.list("publish")));
         each("tmpfs", text -> text.split(":", 2))
                 .forEach(parts -> spec.putTmpfs(parts[0], parts.length > 1 ? parts[1] : ""));
         if (flags.has("network-alias")) {

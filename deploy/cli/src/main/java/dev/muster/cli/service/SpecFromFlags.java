@@ -62,7 +62,7 @@ final class SpecFromFlags {
             spec.setRollback(SpecParts.update(flags, "rollback", SpecParts.defaultUpdate()));
         }
         EndpointSpec.Builder endpoint = EndpointSpec.newBuilder().setMode(SpecParts.endpointMode(flags));
-        flags.list("publish").forEach(port -> endpoint.addAllPorts(PublishOption.parse(port)));
+        endpoint.addAllPorts(PublishOption.parseAll(flags.list("publish")));
         spec.setEndpoint(endpoint).setTask(task());
         ServiceRequirements.put(flags, spec);
         return spec.build();

@@ -6,7 +6,6 @@ import dev.muster.api.PublishMode;
 import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.SyntaxFailure;
 import dev.muster.stack.grammar.Vocabulary;
-import java.util.ArrayList;
 import java.util.List;
 
 /** {@code --publish [[IP:]PUBLISHED:]TARGET[/PROTOCOL]} or {@code published=…,target=…,protocol=…,mode=…,host_ip=…,prefer=…}. */
@@ -20,6 +19,18 @@ public final class PublishOption {
             return longForm(text);
         }
         return PortSpec.parse(text).ports();
+    }
+
+    /** The ports of all values of one flag. Too many are refused before any range is expanded. */
+    public static List<PortConfig> parseAll(List<String> texts) {
+        checkCount(texts);
+        return texts.stream().flatMap(text -> parse(text).stream()).toList();
+    }
+
+    public static void checkCount(List<String> texts) {
+        if (texts.stream().mapToLong(text -> parse(text).size()).sum() > PortSpec.MAX_PORTS) {
+            throw new SyntaxFailure("the command names more than " + PortSpec.MAX_PORTS + " ports");
+        }
     }
 
     private static List<PortConfig> longForm(String text) {
@@ -47,13 +58,8 @@ public final class PublishOption {
             throw new SyntaxFailure("published has " + published.size() + " ports and target has " + target.size()
                     + ": give both the same number");
         }
-        List<PortConfig> ports = new ArrayList<>();
-        for (int i = 0; i < target.size(); i++) {
-            port.setTargetPort(target.first() + i);
-            port.setPublishedPort(published.first() == 0 ? 0 : published.first() + i);
-            ports.add(port.build());
-        }
-        return ports;
+        port.setTargetPort(target.first()).setPublishedPort(published.first());
+        return PortSpec.range(port.build(), target.size(), false);
     }
 
     /** One port, or {@code 8000-8010}. */
