@@ -3,6 +3,7 @@ package dev.muster.cli;
 import dev.muster.cli.auth.LoginCommands;
 import dev.muster.cli.client.ClientCommands;
 import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.CommandTree;
 import dev.muster.cli.command.CommandTree.Branch;
 import dev.muster.cli.completion.CompletionCommand;
@@ -10,15 +11,12 @@ import dev.muster.cli.completion.Completions;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.container.ContainerCommands;
 import dev.muster.cli.container.InspectCommand;
-import dev.muster.cli.container.StandaloneCommands;
 import dev.muster.cli.context.ContextCommands;
 import dev.muster.cli.context.DaemonChoice;
-import dev.muster.cli.exec.ExecCommand;
 import dev.muster.cli.image.ImageCommands;
 import dev.muster.cli.network.NetworkCommands;
 import dev.muster.cli.node.NodeCommands;
-import dev.muster.cli.object.ConfigCommands;
-import dev.muster.cli.object.SecretCommands;
+import dev.muster.cli.object.PayloadCommands;
 import dev.muster.cli.service.ServiceCommands;
 import dev.muster.cli.stack.StackCommands;
 import dev.muster.cli.swarm.SwarmCommands;
@@ -54,48 +52,42 @@ public final class Muster {
 
     public static CommandTree commands() {
         Map<String, Branch> groups = new LinkedHashMap<>();
-        groups.put("client", new Branch("Manage the clients that may use the API over TCP", ClientCommands::group));
-        groups.put("config", new Branch("Manage configs", ConfigCommands::group));
-        groups.put("container", new Branch("Manage containers", ContainerCommands::group));
-        groups.put("context", new Branch("Manage contexts (named daemons)", ContextCommands::group));
-        groups.put("image", new Branch("Manage images of this node", ImageCommands::group));
-        groups.put("network", new Branch("Manage networks", NetworkCommands::group));
-        groups.put("node", new Branch("Manage nodes", NodeCommands::group));
-        groups.put("secret", new Branch("Manage secrets", SecretCommands::group));
-        groups.put("service", new Branch("Manage services", ServiceCommands::group));
-        groups.put("stack", new Branch("Manage stacks", StackCommands::group));
-        groups.put("swarm", new Branch("Manage the cluster", SwarmCommands::group));
-        groups.put("system", new Branch("Manage the daemon", SystemCommands::group));
-        groups.put("user", new Branch("Manage the users of the dashboard", UserCommands::group));
-        groups.put("volume", new Branch("Manage volumes of this node", VolumeCommands::group));
+        add(groups, "client", "Manage the clients that may use the API over TCP", ClientCommands::commands);
+        add(groups, "config", "Manage configs", PayloadCommands::configs);
+        add(groups, "container", "Manage containers", ContainerCommands::commands);
+        add(groups, "context", "Manage contexts (named daemons)", ContextCommands::commands);
+        add(groups, "image", "Manage images of this node", ImageCommands::commands);
+        add(groups, "network", "Manage networks", NetworkCommands::commands);
+        add(groups, "node", "Manage nodes", NodeCommands::commands);
+        add(groups, "secret", "Manage secrets", PayloadCommands::secrets);
+        add(groups, "service", "Manage services", ServiceCommands::commands);
+        add(groups, "stack", "Manage stacks", StackCommands::commands);
+        add(groups, "swarm", "Manage the cluster", SwarmCommands::commands);
+        add(groups, "system", "Manage the daemon", SystemCommands::commands);
+        add(groups, "user", "Manage the users of the dashboard", UserCommands::commands);
+        add(groups, "volume", "Manage volumes of this node", VolumeCommands::commands);
+        return new CommandTree(groups, Muster::topLevel, DaemonChoice::address);
+    }
+
+    private static void add(Map<String, Branch> groups, String name, String summary, Supplier<List<Command>> commands) {
+        groups.put(name, new Branch(summary, () -> new CommandGroup(name, summary, commands.get())));
+    }
+
+    private static Map<String, Supplier<Command>> topLevel() {
         Map<String, Supplier<Command>> commands = new TreeMap<>();
-        commands.put("attach", ContainerCommands::attach);
         commands.put("audit", AuditCommand::command);
         commands.put("completion", CompletionCommand::command);
         commands.put("dashboard", DashboardCommand::command);
-        commands.put("cp", ContainerCommands::copy);
-        commands.put("diff", ContainerCommands::changes);
         commands.put("events", EventsCommand::command);
-        commands.put("exec", ExecCommand::command);
-        commands.put("export", ContainerCommands::export);
         commands.put("info", InfoCommand::command);
         commands.put("inspect", InspectCommand::command);
-        commands.put("kill", ContainerCommands::kill);
         commands.put("login", LoginCommands::login);
         commands.put("logout", LoginCommands::logout);
-        commands.put("logs", ContainerCommands::logs);
-        commands.put("pause", ContainerCommands::pause);
         commands.put("ps", () -> ContainerCommands.list("ps"));
-        commands.put("restart", ContainerCommands::restart);
-        commands.put("stats", ContainerCommands::stats);
-        commands.put("stop", ContainerCommands::stop);
-        commands.put("top", ContainerCommands::top);
-        commands.put("unpause", ContainerCommands::unpause);
         commands.put("version", VersionCommand::command);
-        commands.put("wait", ContainerCommands::await);
         commands.putAll(ImageCommands.shortForms());
-        commands.putAll(StandaloneCommands.shortForms());
-        return new CommandTree(groups, commands, DaemonChoice::address);
+        commands.putAll(ContainerCommands.shortForms());
+        return commands;
     }
 
     public static int run(List<String> line, Console console) {

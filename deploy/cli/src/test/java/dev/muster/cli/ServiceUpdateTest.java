@@ -1,6 +1,5 @@
 package dev.muster.cli;
 
-import dev.muster.api.Service;
 import static dev.muster.cli.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import dev.muster.api.GetServiceResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
+import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceResponse;
@@ -195,10 +195,13 @@ class ServiceUpdateTest {
         assertThat(all.getEndpoint().getPortsCount()).isEqualTo(65_535);
 
         var service = Service.newBuilder().setId("sid").setSpec(all);
-        daemon.on(ControlCalls.getService(), GetServiceResponse.newBuilder().setService(service).build());
+        daemon.on(
+                ControlCalls.getService(),
+                GetServiceResponse.newBuilder().setService(service).build());
         assertThat(daemon.run("service update -d --publish-rm 2-65535 web")).isEqualTo(new Run(0, "web\n", ""));
         var sent = daemon.requests().getLast().read(UpdateServiceRequest.parser());
-        assertThat(sent.getSpec().getEndpoint().getPortsList()).containsExactly(all.getEndpoint().getPorts(0));
+        assertThat(sent.getSpec().getEndpoint().getPortsList())
+                .containsExactly(all.getEndpoint().getPorts(0));
     }
 
     @ParameterizedTest

@@ -32,8 +32,12 @@ final class Ports {
                 if (total > PortSpec.MAX_PORTS) {
                     String subject = before == 0 ? "the service has" : "the services together have";
                     problems.add(item.at(), subject + " more than " + PortSpec.MAX_PORTS + " ports");
-                    return false; } } }
- return true; }
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
 
     static Stream<Value> expand(Value written) {
         if (written instanceof Value.Mapping port) {

@@ -21,15 +21,14 @@ public final class LoginCommands {
 
     public static Command login() {
         return Command.of(
-                        "login",
-                        "[OPTIONS] [SERVER]",
-                        "Log in to a registry",
-                        () -> new Flags()
-                                .text("password", 'p', "Password")
-                                .bool("password-stdin", "Read the password from standard input")
-                                .text("username", 'u', "User"),
-                        LoginCommands::login)
-                .arguments(0, 1);
+                "login",
+                "[OPTIONS] [SERVER]",
+                "Log in to a registry",
+                () -> new Flags()
+                        .text("password", 'p', "Password")
+                        .bool("password-stdin", "Read the password from standard input")
+                        .text("username", 'u', "User"),
+                LoginCommands::login);
     }
 
     private static int login(Invocation invocation) {
@@ -57,9 +56,7 @@ public final class LoginCommands {
     }
 
     private static String server(Invocation invocation) {
-        return invocation.arguments().rest().isEmpty()
-                ? ""
-                : invocation.arguments().first();
+        return invocation.operands().isEmpty() ? "" : invocation.arguments().first();
     }
 
     private static String user(Invocation invocation) {
@@ -100,11 +97,10 @@ public final class LoginCommands {
 
     public static Command logout() {
         return Command.of("logout", "[SERVER]", "Log out from a registry", Flags::none, invocation -> {
-                    String key = StoredCredentials.key(server(invocation));
-                    boolean known = new StoredCredentials(invocation.console()).erase(key);
-                    invocation.print(known ? "Removing login credentials for " + key : "Not logged in to " + key);
-                    return 0;
-                })
-                .arguments(0, 1);
+            String key = StoredCredentials.key(server(invocation));
+            boolean known = new StoredCredentials(invocation.console()).erase(key);
+            invocation.print(known ? "Removing login credentials for " + key : "Not logged in to " + key);
+            return 0;
+        });
     }
 }

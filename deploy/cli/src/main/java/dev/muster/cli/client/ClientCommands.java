@@ -11,7 +11,6 @@ import dev.muster.api.RemoveClientRequest;
 import dev.muster.api.RoughDuration;
 import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
@@ -25,41 +24,33 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 
 /** The commands of {@code muster client}. */
 public final class ClientCommands {
-
-    private static final char NONE = 0;
 
     private static final Listing LISTING =
             Listing.columns("Name", "NAME", "Role", "ROLE", "CreatedAt", "CREATED", "Expires", "EXPIRES");
 
     private ClientCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "client",
-                "Manage the clients that may use the API over TCP",
-                List.of(
-                        Command.of(
-                                        "create",
-                                        "[OPTIONS] CLIENT",
-                                        "Create a certificate for the API over TCP (musterd --docker-addr)",
-                                        ClientCommands::createFlags,
-                                        ClientCommands::create)
-                                .arguments(1, 1),
-                        Command.of("ls", "[OPTIONS]", "List clients", ClientCommands::listFlags, ClientCommands::list)
-                                .alias("list"),
-                        Command.of(
-                                        "rm",
-                                        "CLIENT [CLIENT...]",
-                                        "Remove clients: their certificates are refused from then on",
-                                        Flags::none,
-                                        ClientCommands::remove)
-                                .alias("remove")
-                                .arguments(1, Command.ANY)));
+    public static List<Command> commands() {
+        return List.of(
+                Command.of(
+                        "create",
+                        "[OPTIONS] CLIENT",
+                        "Create a certificate for the API over TCP (musterd --docker-addr)",
+                        ClientCommands::createFlags,
+                        ClientCommands::create),
+                Command.of("ls", "[OPTIONS]", "List clients", ClientCommands::listFlags, ClientCommands::list)
+                        .alias("list"),
+                Command.of(
+                                "rm",
+                                "CLIENT [CLIENT...]",
+                                "Remove clients: their certificates are refused from then on",
+                                Flags::none,
+                                ClientCommands::remove)
+                        .alias("remove"));
     }
 
     private static Flags createFlags() {
@@ -69,7 +60,6 @@ public final class ClientCommands {
                 .quiet("Print the directory only")
                 .text(
                         "role",
-                        NONE,
                         "string",
                         "viewer",
                         "viewer: can only read; responder: also scales, restarts and rolls back; operator: also"
@@ -77,7 +67,7 @@ public final class ClientCommands {
     }
 
     private static int create(Invocation invocation) {
-        String name = invocation.arguments().rest().getFirst();
+        String name = invocation.operands().getFirst();
         String out = invocation.text("out").isEmpty() ? name : invocation.text("out");
         var files = new CertificateFiles(invocation.console().directory().resolve(out));
         var request = CreateClientRequest.newBuilder()
@@ -88,7 +78,7 @@ public final class ClientCommands {
                 .build();
         CreateClientResponse created;
         try {
-            created = invocation.daemon().call(ControlCalls.createClient(), request);
+            created = invocation.call(ControlCalls.createClient(), request);
         } catch (DaemonFailure | UnreachableFailure failure) {
             files.forgetKey();
             throw failure;
@@ -116,23 +106,10 @@ public final class ClientCommands {
     }
 
     private static int list(Invocation invocation) {
-        List<ApiClient> clients = invocation
-                .daemon()
-                .call(ControlCalls.listClients(), ListClientsRequest.getDefaultInstance())
-                .getClientsList()
-                .stream()
-                .sorted(Comparator.comparing(ApiClient::getName, NaturalOrder.INSTANCE))
-                .toList();
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
-            clients.forEach(client -> invocation.print(client.getName()));
-            return 0;
-        }
-        Instant now = invocation.console().clock().instant();
-        LISTING.print(
-                invocation.console(),
-                invocation.text("format"),
-                clients.stream().map(client -> row(client, now)).toList());
-        return 0;
+        var found = invocation.call(ControlCalls.listClients(), ListClientsRequest.getDefaultInstance());
+        List<ApiClient> clients = NaturalOrder.sort(found.getClientsList(), ApiClient::getName);
+        Instant now = invocation.now();
+        return LISTING.list(invocation, "", clients, ApiClient::getName, client -> row(client, now));
     }
 
     private static Row row(ApiClient client, Instant now) {
@@ -150,10 +127,9 @@ public final class ClientCommands {
     }
 
     private static int remove(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.echo(invocation, name -> {
             var request = RemoveClientRequest.newBuilder().setName(name).build();
-            invocation.daemon().call(ControlCalls.removeClient(), request);
-            invocation.print(name);
+            invocation.call(ControlCalls.removeClient(), request);
         });
     }
 }

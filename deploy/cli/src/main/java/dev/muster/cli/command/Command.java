@@ -33,8 +33,18 @@ public record Command(
         int run(Invocation invocation);
     }
 
+    /** The usage gives the number of operands: one in brackets is optional, and one with {@code ...} may be repeated. */
     public static Command of(String name, String usage, String summary, Supplier<Flags> flags, Action action) {
-        return new Command(name, List.of(), usage, summary, 0, 0, true, flags, ExitCodes.USUAL, action);
+        int min = 0;
+        int max = 0;
+        for (String word : usage.split(" ", -1)) {
+            if (!word.isEmpty() && !word.equals("[OPTIONS]")) {
+                min += word.startsWith("[") ? 0 : 1;
+                max++;
+            }
+        }
+        max = usage.contains("...") ? ANY : max;
+        return new Command(name, List.of(), usage, summary, min, max, true, flags, ExitCodes.USUAL, action);
     }
 
     public Command alias(String... names) {
@@ -42,8 +52,9 @@ public record Command(
                 name, List.of(names), usage, summary, minOperands, maxOperands, interspersed, flags, exitCodes, action);
     }
 
-    public Command arguments(int fewest, int greatest) {
-        return new Command(name, aliases, usage, summary, fewest, greatest, interspersed, flags, exitCodes, action);
+    /** For a usage that does not give the number of operands. */
+    public Command arguments(int min, int max) {
+        return new Command(name, aliases, usage, summary, min, max, interspersed, flags, exitCodes, action);
     }
 
     /** Words after the first argument are not parsed as flags: they are the command line of another program. */

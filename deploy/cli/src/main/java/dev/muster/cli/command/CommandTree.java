@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * All commands: runs a command line and returns its exit code. Groups are built on demand, so that one run loads the
- * classes of only one group.
+ * All commands: runs a command line and returns its exit code. Groups and the top-level commands are built on demand,
+ * so that one run loads only the classes that it needs.
  */
 public final class CommandTree {
 
@@ -29,10 +29,11 @@ public final class CommandTree {
     public record Branch(String summary, Supplier<CommandGroup> group) {}
 
     private final Map<String, Branch> groups;
-    private final Map<String, Supplier<Command>> commands;
+    private final Supplier<Map<String, Supplier<Command>>> commands;
     private final DaemonFinder finder;
 
-    public CommandTree(Map<String, Branch> groups, Map<String, Supplier<Command>> commands, DaemonFinder finder) {
+    public CommandTree(
+            Map<String, Branch> groups, Supplier<Map<String, Supplier<Command>>> commands, DaemonFinder finder) {
         this.groups = groups;
         this.commands = commands;
         this.finder = finder;
@@ -43,7 +44,7 @@ public final class CommandTree {
     }
 
     public Map<String, Supplier<Command>> commands() {
-        return commands;
+        return commands.get();
     }
 
     /** Flags before the first command word. */
@@ -98,14 +99,15 @@ public final class CommandTree {
             console.out().print(new Help(console.terminal().columns()).ofAll(this));
             return 0;
         }
-        Supplier<Command> top = commands.get(first);
-        if (top != null) {
-            return run(top.get(), "muster " + first, words.subList(1, words.size()), global, console);
-        }
         Branch branch = groups.get(first);
         if (branch == null) {
+            Supplier<Command> top = commands().get(first);
+            if (top != null) {
+                return run(top.get(), "muster " + first, words.subList(1, words.size()), global, console);
+            }
+
             List<String> known = new ArrayList<>(groups.keySet());
-            known.addAll(commands.keySet());
+            known.addAll(commands().keySet());
             console.warn("muster: unknown command: muster " + first + CommandHints.of(first, known)
                     + "\n\nRun 'muster --help' for more information");
             return 1;

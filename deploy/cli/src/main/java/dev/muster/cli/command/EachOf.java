@@ -10,10 +10,15 @@ public final class EachOf {
 
     private EachOf() {}
 
-    /** Runs the action for each name; fails at the end with all error messages, one per line. */
-    public static int run(List<String> names, Consumer<String> action) {
+    /** As {@link #run}, and prints each operand for which the action succeeds. */
+    public static int echo(Invocation invocation, Consumer<String> action) {
+        return run(invocation, action.andThen(invocation::print));
+    }
+
+    /** Runs the action for each operand; fails at the end with all error messages, one per line. */
+    public static int run(Invocation invocation, Consumer<String> action) {
         List<String> messages = new ArrayList<>();
-        for (String name : names) {
+        for (String name : invocation.operands()) {
             try {
                 action.accept(name);
             } catch (DaemonFailure | CommandFailure failure) {

@@ -82,7 +82,7 @@ final class Help {
     private static Map<String, Flags> sections(Flags flags) {
         Map<String, Flags> sections = new LinkedHashMap<>();
         for (Flag flag : flags.all()) {
-            sections.computeIfAbsent(flag.section(), _ -> new Flags()).put(flag);
+            sections.computeIfAbsent(flag.section(), _ -> new Flags()).add(flag);
         }
         return sections;
     }

@@ -1,8 +1,16 @@
 package dev.muster.cli.command;
 
+import com.google.protobuf.MessageLite;
+import dev.muster.api.Filter;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.flag.Arguments;
+import dev.muster.cli.flag.Filters;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.transport.Daemon;
+import dev.muster.cli.transport.Route;
+import dev.muster.rpc.Call;
+import java.time.Instant;
+import java.util.List;
 
 /**
  * One run of a command.
@@ -25,6 +33,34 @@ public record Invocation(
 
     public String text(String flag) {
         return arguments.text(flag);
+    }
+
+    public List<String> list(String flag) {
+        return arguments.list(flag);
+    }
+
+    /** The arguments that are not flags. */
+    public List<String> operands() {
+        return arguments.rest();
+    }
+
+    /** The values of {@code --filter}. */
+    public List<Filter> filters() {
+        return Filters.of(list("filter"));
+    }
+
+    public Instant now() {
+        return console.clock().instant();
+    }
+
+    /** Makes a call to the daemon that has one answer. */
+    public <Q extends MessageLite, R extends MessageLite> R call(Call<Q, R> call, Q request) {
+        return daemon.call(call, request);
+    }
+
+    /** The answer of a Docker-compatible route. */
+    public JsonValue get(Route route) {
+        return JsonValue.parse(daemon.json(route.toString()));
     }
 
     /** Prints the command's help. For commands that do nothing without options. */

@@ -14,7 +14,7 @@ public final class TimeFlag {
             return "";
         }
         try {
-            var time = Moment.parse(text, invocation.console().clock().instant());
+            var time = Moment.parse(text, invocation.now());
             return time.getEpochSecond() + String.format(".%09d", time.getNano());
         } catch (SyntaxFailure e) {
             throw new CommandFailure("invalid value for \"" + flag + "\": " + e.getMessage());

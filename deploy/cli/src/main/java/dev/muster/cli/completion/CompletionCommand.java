@@ -16,12 +16,7 @@ public final class CompletionCommand {
 
     public static Command command() {
         return Command.of(
-                        "completion",
-                        "bash|zsh",
-                        "Print a completion script for a shell",
-                        Flags::none,
-                        CompletionCommand::run)
-                .arguments(1, 1);
+                "completion", "bash|zsh", "Print a completion script for a shell", Flags::none, CompletionCommand::run);
     }
 
     private static int run(Invocation invocation) {

@@ -11,7 +11,7 @@ import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.Service;
 import dev.muster.api.User;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.transport.Daemon;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
@@ -80,11 +80,11 @@ final class ObjectNames {
                             .map(config -> config.getSpec().getAnnotations().getName())
                             .toList();
                 case "image" ->
-                    JsonObject.parseList(daemon.json("/images/json")).stream()
+                    JsonValue.parse(daemon.json("/images/json")).items().stream()
                             .flatMap(image -> image.texts("RepoTags").stream())
                             .toList();
                 case "volume" ->
-                    JsonObject.parse(daemon.json("/volumes")).objects("Volumes").stream()
+                    JsonValue.parse(daemon.json("/volumes")).items("Volumes").stream()
                             .map(volume -> volume.text("Name"))
                             .toList();
                 default -> List.of();

@@ -7,6 +7,7 @@ import dev.muster.cli.exec.ExecCommand;
 import dev.muster.cli.exec.OwnSignals;
 import dev.muster.cli.exec.RawTerminal;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.DockerStreams;
 import dev.muster.cli.transport.Route;
@@ -24,7 +25,7 @@ final class Attachment {
 
     private final Invocation invocation;
     private final String id;
-    private final JsonFields container;
+    private final JsonValue container;
     private final boolean terminal;
     private final boolean withInput;
     private final DetachKeys keys;
@@ -34,21 +35,20 @@ final class Attachment {
     Attachment(Invocation invocation, String name, boolean withInput) {
         this.invocation = invocation;
         this.keys = ExecCommand.keys(invocation);
-        this.container = JsonFields.parse(
-                invocation.daemon().json(ContainerRoutes.of(name, "json").toString()));
-        this.id = container.at("Id").text();
-        this.terminal = container.at("Config", "Tty").is();
-        this.withInput = withInput && container.at("Config", "OpenStdin").is();
+        this.container = invocation.get(ContainerRoutes.of(name, "json"));
+        this.id = container.text("Id");
+        this.terminal = container.is("Config", "Tty");
+        this.withInput = withInput && container.is("Config", "OpenStdin");
     }
 
     static Flags flags() {
-        return ExecCommand.keyFlags().boolTrue("sig-proxy", '\0', "Pass signals on to the container");
+        return ExecCommand.keyFlags().boolTrue("sig-proxy", "Pass signals on to the container");
     }
 
     /** {@code muster attach}. */
     static int attach(Invocation invocation) {
         var attachment = new Attachment(invocation, invocation.arguments().first(), !invocation.is("no-stdin"));
-        if (!attachment.container.at("State", "Running").is()) {
+        if (!attachment.container.is("State", "Running")) {
             throw new CommandFailure("cannot attach to a container that does not run: start it first");
         }
         return attachment.follow(() -> {});
@@ -68,7 +68,7 @@ final class Attachment {
                 .with("stdin", withInput)
                 .with("detachKeys", invocation.text("detach-keys"));
         var end = ContainerRoutes.of(id, "wait")
-                .with("condition", container.at("HostConfig", "AutoRemove").is() ? "removed" : "next-exit");
+                .with("condition", container.is("HostConfig", "AutoRemove") ? "removed" : "next-exit");
         try (var attached = streams.attach(path.toString())) {
             streams.post(end.toString(), body -> {
                 start.run();

@@ -1,11 +1,14 @@
 package dev.muster.cli.container;
 
 import dev.muster.cli.command.Command;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.exec.ExecCommand;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Inspection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** All commands on single containers. Each is also a top-level command of {@code muster}. */
@@ -15,168 +18,111 @@ public final class ContainerCommands {
 
     private ContainerCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "container",
-                "Manage containers",
-                Stream.concat(
-                                StandaloneCommands.all(),
-                                Stream.of(
-                                        attach(),
-                                        copy(),
-                                        changes(),
-                                        ExecCommand.command(),
-                                        export(),
-                                        inspect(),
-                                        kill(),
-                                        logs(),
-                                        list("ls").alias("list", "ps"),
-                                        pause(),
-                                        restart(),
-                                        stats(),
-                                        stop(),
-                                        top(),
-                                        unpause(),
-                                        await()))
-                        .sorted(Comparator.comparing(Command::name))
-                        .toList());
+    public static List<Command> commands() {
+        var shared = shortForms().values().stream().map(Supplier::get);
+        return Stream.concat(shared, Stream.of(inspect(), list("ls").alias("list", "ps"), StandaloneCommands.prune()))
+                .sorted(Comparator.comparing(Command::name))
+                .toList();
     }
 
-    public static Command attach() {
+    /** The commands that have the same name at the top level. */
+    public static Map<String, Supplier<Command>> shortForms() {
+        Map<String, Supplier<Command>> commands = new HashMap<>(StandaloneCommands.shortForms());
+        commands.put("attach", ContainerCommands::attach);
+        commands.put("cp", CopyCommand::command);
+        commands.put("diff", ContainerCommands::changes);
+        commands.put("exec", ExecCommand::command);
+        commands.put("export", ContainerCommands::export);
+        commands.put("kill", () -> signal("kill", "Send a signal to containers", ContainerLife::killFlags));
+        commands.put("logs", ContainerCommands::logs);
+        commands.put("pause", () -> each("pause", SOME, "Freeze containers", Flags::none));
+        String restart = "Restart containers; a service replaces its container with a new one";
+        commands.put("restart", () -> signal("restart", restart, ContainerLife::stopFlags));
+        commands.put("stats", ContainerCommands::stats);
+        commands.put("stop", () -> signal("stop", "Stop containers", ContainerLife::stopFlags));
+        commands.put("top", ContainerCommands::top);
+        commands.put("unpause", () -> each("unpause", SOME, "Resume frozen containers", Flags::none));
+        commands.put("wait", ContainerCommands::await);
+        return commands;
+    }
+
+    private static Command signal(String name, String summary, Supplier<Flags> flags) {
+        return each(name, "[OPTIONS] " + SOME, summary, flags);
+    }
+
+    /** A command that posts to the route of its own name, for each container. */
+    private static Command each(String name, String usage, String summary, Supplier<Flags> flags) {
+        return Command.of(name, usage, summary, flags, invocation -> ContainerLife.each(invocation, name));
+    }
+
+    private static Command attach() {
         return Command.of(
-                        "attach",
-                        "[OPTIONS] " + ONE,
-                        "Follow a container's output, and type its input",
-                        () -> Attachment.flags().bool("no-stdin", "Do not attach standard input"),
-                        Attachment::attach)
-                .arguments(1, 1);
+                "attach",
+                "[OPTIONS] " + ONE,
+                "Follow a container's output, and type its input",
+                () -> Attachment.flags().bool("no-stdin", "Do not attach standard input"),
+                Attachment::attach);
     }
 
-    public static Command copy() {
-        return CopyCommand.command();
+    private static Command changes() {
+        return Command.of("diff", ONE, "Show which files a container has changed", Flags::none, ContainerLife::changes);
     }
 
-    public static Command changes() {
-        return Command.of("diff", ONE, "Show which files a container has changed", Flags::none, ContainerLife::changes)
-                .arguments(1, 1);
-    }
-
-    public static Command export() {
+    private static Command export() {
         return Command.of(
-                        "export",
-                        "[OPTIONS] " + ONE,
-                        "Write a container's files as a tar archive",
-                        ExportCommand::flags,
-                        ExportCommand::run)
-                .arguments(1, 1);
+                "export",
+                "[OPTIONS] " + ONE,
+                "Write a container's files as a tar archive",
+                ExportCommand::flags,
+                ExportCommand::run);
     }
 
     private static Command inspect() {
         return Command.of(
-                        "inspect",
-                        "[OPTIONS] " + SOME,
-                        "Show containers in full",
-                        () -> new Flags().formatWithShorthand().bool("size", 's', "Show sizes"),
-                        invocation -> Inspection.print(
-                                invocation,
-                                invocation.text("format"),
-                                "container",
-                                invocation.arguments().rest(),
-                                name -> invocation
-                                        .daemon()
-                                        .json(ContainerRoutes.of(name, "json")
-                                                .with("size", invocation.is("size"))
-                                                .toString())))
-                .arguments(1, Command.ANY);
-    }
-
-    public static Command kill() {
-        return Command.of(
-                        "kill",
-                        "[OPTIONS] " + SOME,
-                        "Send a signal to containers",
-                        ContainerLife::killFlags,
-                        invocation -> ContainerLife.each(invocation, "kill"))
-                .arguments(1, Command.ANY);
+                "inspect",
+                "[OPTIONS] " + SOME,
+                "Show containers in full",
+                () -> new Flags().formatWithShorthand().bool("size", 's', "Show sizes"),
+                invocation -> Inspection.print(
+                        invocation,
+                        "container",
+                        name -> ContainerRoutes.of(name, "json").with("size", invocation.is("size"))));
     }
 
     public static Command list(String name) {
         return Command.of(name, "[OPTIONS]", "List containers of this node", ContainerList::flags, ContainerList::run);
     }
 
-    public static Command logs() {
+    private static Command logs() {
         return Command.of(
-                        "logs",
-                        "[OPTIONS] " + ONE,
-                        "Show a container's output",
-                        ContainerOutput::logFlags,
-                        ContainerOutput::logs)
-                .arguments(1, 1);
+                "logs",
+                "[OPTIONS] " + ONE,
+                "Show a container's output",
+                ContainerOutput::logFlags,
+                ContainerOutput::logs);
     }
 
-    public static Command pause() {
+    private static Command stats() {
         return Command.of(
-                        "pause",
-                        SOME,
-                        "Freeze containers",
-                        Flags::none,
-                        invocation -> ContainerLife.each(invocation, "pause"))
-                .arguments(1, Command.ANY);
+                "stats",
+                "[OPTIONS] [CONTAINER...]",
+                "Show the resource usage of containers",
+                ContainerUse::flags,
+                ContainerUse::run);
     }
 
-    public static Command restart() {
-        return Command.of(
-                        "restart",
-                        "[OPTIONS] " + SOME,
-                        "Restart containers; a service replaces its container with a new one",
-                        ContainerLife::stopFlags,
-                        invocation -> ContainerLife.each(invocation, "restart"))
-                .arguments(1, Command.ANY);
-    }
-
-    public static Command stats() {
-        return Command.of(
-                        "stats",
-                        "[OPTIONS] [CONTAINER...]",
-                        "Show the resource usage of containers",
-                        ContainerUse::flags,
-                        ContainerUse::run)
-                .arguments(0, Command.ANY);
-    }
-
-    public static Command stop() {
-        return Command.of(
-                        "stop",
-                        "[OPTIONS] " + SOME,
-                        "Stop containers",
-                        ContainerLife::stopFlags,
-                        invocation -> ContainerLife.each(invocation, "stop"))
-                .arguments(1, Command.ANY);
-    }
-
-    public static Command top() {
+    private static Command top() {
         return Command.of("top", ONE + " [ps OPTIONS]", "List a container's processes", Flags::none, ContainerLife::top)
                 .arguments(1, Command.ANY)
                 .flagsFirst();
     }
 
-    public static Command unpause() {
+    private static Command await() {
         return Command.of(
-                        "unpause",
-                        SOME,
-                        "Resume frozen containers",
-                        Flags::none,
-                        invocation -> ContainerLife.each(invocation, "unpause"))
-                .arguments(1, Command.ANY);
-    }
-
-    public static Command await() {
-        return Command.of(
-                        "wait",
-                        SOME,
-                        "Wait until containers end, and print their exit codes",
-                        Flags::none,
-                        ContainerLife::await)
-                .arguments(1, Command.ANY);
+                "wait",
+                SOME,
+                "Wait until containers end, and print their exit codes",
+                Flags::none,
+                ContainerLife::await);
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.cli.container;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Table;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,19 +36,17 @@ final class ContainerLife {
      * @param what the last part of the route
      */
     static int each(Invocation invocation, String what) {
-        return EachOf.run(invocation.arguments().rest(), container -> {
+        return EachOf.echo(invocation, container -> {
             var route = ContainerRoutes.of(container, what)
                     .with("signal", invocation.arguments().find("signal").orElse(""))
                     .with("t", invocation.arguments().find("timeout").orElse(""));
             // No timeout: the container's grace period may have any length.
             invocation.daemon().streams().post(route.toString(), _ -> {});
-            invocation.print(container);
         });
     }
 
     static int await(Invocation invocation) {
-        return EachOf.run(
-                invocation.arguments().rest(), container -> invocation.print("" + exitCode(invocation, container)));
+        return EachOf.run(invocation, container -> invocation.print("" + exitCode(invocation, container)));
     }
 
     /** Waits until the container ends, and returns its exit code. */
@@ -62,32 +61,25 @@ final class ContainerLife {
 
     /** The exit code in the response to a wait request. */
     static int exitCode(InputStream answer) throws IOException {
-        return (int) JsonFields.parse(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
-                .at("StatusCode")
-                .number();
+        return (int) JsonValue.parse(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
+                .number("StatusCode");
     }
 
     static int top(Invocation invocation) {
-        List<String> words = invocation.arguments().rest();
+        List<String> words = invocation.operands();
         var path = ContainerRoutes.of(words.getFirst(), "top")
                 .with("ps_args", String.join(" ", words.subList(1, words.size())));
-        var processes = JsonFields.parse(invocation.daemon().json(path.toString()));
-        var table = new Table().row(texts(processes.at("Titles")));
-        processes.at("Processes").items().forEach(process -> table.row(texts(process)));
+        var processes = invocation.get(path);
+        var table = new Table().row(processes.texts("Titles"));
+        processes.items("Processes").forEach(process -> table.row(process.texts()));
         invocation.console().out().print(table.render());
         return 0;
     }
 
-    private static List<String> texts(JsonFields list) {
-        return list.items().stream().map(JsonFields::text).toList();
-    }
-
     static int changes(Invocation invocation) {
         var path = ContainerRoutes.of(invocation.arguments().first(), "changes");
-        for (var change :
-                JsonFields.parse(invocation.daemon().json(path.toString())).items()) {
-            invocation.print("CAD".charAt((int) change.at("Kind").number()) + " "
-                    + change.at("Path").text());
+        for (var change : invocation.get(path).items()) {
+            invocation.print("CAD".charAt((int) change.number("Kind")) + " " + change.text("Path"));
         }
         return 0;
     }

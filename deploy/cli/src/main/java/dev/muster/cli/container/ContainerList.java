@@ -6,6 +6,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,22 +29,18 @@ final class ContainerList {
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss Z 'UTC'").withZone(ZoneOffset.UTC);
 
-    private static final String[] COLUMNS = {
-        "ID",
-        "CONTAINER ID",
-        "Image",
-        "IMAGE",
-        "Command",
-        "COMMAND",
-        "RunningFor",
-        "CREATED",
-        "Status",
-        "STATUS",
-        "Ports",
-        "PORTS",
-        "Names",
-        "NAMES"
-    };
+    private static final Listing LISTING = Listing.columns("ID", "CONTAINER ID", "Image", "IMAGE")
+            .with(
+                    "Command",
+                    "COMMAND",
+                    "RunningFor",
+                    "CREATED",
+                    "Status",
+                    "STATUS",
+                    "Ports",
+                    "PORTS",
+                    "Names",
+                    "NAMES");
 
     private ContainerList() {}
 
@@ -74,25 +70,18 @@ final class ContainerList {
                 .with("all", invocation.is("all"))
                 .with("limit", last > 0 ? "" + last : "")
                 .with("size", size)
-                .with("filters", filters(invocation.arguments().list("filter")));
-        var containers =
-                JsonFields.parse(invocation.daemon().json(path.toString())).items();
+                .with("filters", filters(invocation.list("filter")));
+        var containers = invocation.get(path).items();
         boolean whole = invocation.is("no-trunc");
         if (invocation.is("quiet")) {
             containers.forEach(container -> invocation.print(id(container, whole)));
             return 0;
         }
-        var columns = new ArrayList<>(List.of(COLUMNS));
-        if (size) {
-            columns.addAll(List.of("Size", "SIZE"));
-        }
-        var now = invocation.console().clock().instant();
-        Listing.columns(columns.toArray(String[]::new))
+        var now = invocation.now();
+        List<Row> rows = containers.stream().map(one -> row(one, whole, now)).toList();
+        (size ? LISTING.with("Size", "SIZE") : LISTING)
                 .also("CreatedAt", "CREATED AT", "Size", "SIZE")
-                .print(
-                        invocation.console(),
-                        format,
-                        containers.stream().map(one -> row(one, whole, now)).toList());
+                .print(invocation.console(), format, rows);
         return 0;
     }
 
@@ -104,25 +93,24 @@ final class ContainerList {
         return filters.isEmpty() ? "" : Json.compact(filters);
     }
 
-    private static String id(JsonFields container, boolean whole) {
-        var id = container.at("Id").text();
+    private static String id(JsonValue container, boolean whole) {
+        var id = container.text("Id");
         return whole ? id : Words.shortId(id);
     }
 
-    private static Row row(JsonFields container, boolean whole, Instant now) {
-        var made = Instant.ofEpochSecond(container.at("Created").number());
-        var command = container.at("Command").text();
-        var image = container.at("Image").text();
-        Map<String, String> labels = new LinkedHashMap<>();
-        container.at("Labels").map().forEach((key, value) -> labels.put(key.toString(), String.valueOf(value)));
+    private static Row row(JsonValue container, boolean whole, Instant now) {
+        var made = Instant.ofEpochSecond(container.number("Created"));
+        var command = container.text("Command");
+        var image = container.text("Image");
+        Map<String, String> labels = container.textMap("Labels");
         return Row.of(
                         "ID", id(container, whole),
                         "Image", whole ? image : Words.image(image),
                         "Command", "\"" + (whole ? command : shortened(command)) + "\"",
                         "CreatedAt", TIME_FORMAT.format(made),
                         "RunningFor", RoughDuration.words(Duration.between(made, now)) + " ago",
-                        "Status", container.at("Status").text(),
-                        "State", container.at("State").text(),
+                        "Status", container.text("Status"),
+                        "State", container.text("State"),
                         "Ports", ports(container),
                         "Names", name(container),
                         "Size", size(container),
@@ -130,12 +118,9 @@ final class ContainerList {
                                 labels.entrySet().stream()
                                         .map(label -> label.getKey() + "=" + label.getValue())
                                         .collect(Collectors.joining(",")),
-                        "Networks",
-                                names(container
-                                        .at("NetworkSettings", "Networks")
-                                        .map()),
+                        "Networks", names(container.map("NetworkSettings", "Networks")),
                         "Mounts",
-                                container.at("Mounts").items().stream()
+                                container.items("Mounts").stream()
                                         .map(ContainerList::mount)
                                         .collect(Collectors.joining(",")))
                 .withLabels(labels);
@@ -145,13 +130,13 @@ final class ContainerList {
         return networks.keySet().stream().map(String::valueOf).sorted().collect(Collectors.joining(","));
     }
 
-    private static String mount(JsonFields mount) {
-        var name = mount.at("Name").text();
-        return name.isEmpty() ? mount.at("Source").text() : name;
+    private static String mount(JsonValue mount) {
+        var name = mount.text("Name");
+        return name.isEmpty() ? mount.text("Source") : name;
     }
 
-    static String name(JsonFields container) {
-        return container.at("Names").items().stream()
+    static String name(JsonValue container) {
+        return container.items("Names").stream()
                 .map(name -> name.text().replaceFirst("^/", ""))
                 .collect(Collectors.joining(","));
     }
@@ -160,19 +145,17 @@ final class ContainerList {
         return command.length() <= SHORT_COMMAND ? command : command.substring(0, SHORT_COMMAND - 1) + "…";
     }
 
-    private static String ports(JsonFields container) {
-        return container.at("Ports").items().stream()
-                .map(port -> (port.at("PublicPort").number() > 0
-                                ? port.at("IP").text() + ":"
-                                        + port.at("PublicPort").number() + "->"
-                                : "")
-                        + port.at("PrivatePort").number() + "/"
-                        + port.at("Type").text())
+    private static String ports(JsonValue container) {
+        return container.items("Ports").stream()
+                .map(port ->
+                        (port.number("PublicPort") > 0 ? port.text("IP") + ":" + port.number("PublicPort") + "->" : "")
+                                + port.number("PrivatePort") + "/"
+                                + port.text("Type"))
                 .collect(Collectors.joining(", "));
     }
 
-    private static String size(JsonFields container) {
-        return Bytes.onDisk(container.at("SizeRw").number()) + " (virtual "
-                + Bytes.onDisk(container.at("SizeRootFs").number()) + ")";
+    private static String size(JsonValue container) {
+        return Bytes.onDisk(container.number("SizeRw")) + " (virtual " + Bytes.onDisk(container.number("SizeRootFs"))
+                + ")";
     }
 }

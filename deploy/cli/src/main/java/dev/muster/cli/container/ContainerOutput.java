@@ -40,9 +40,7 @@ final class ContainerOutput {
 
     /** Whether the container has a terminal, and therefore only one output stream. */
     private static boolean hasTerminal(Invocation invocation, String container) {
-        var json =
-                invocation.daemon().json(ContainerRoutes.of(container, "json").toString());
-        return Boolean.TRUE.equals(JsonFields.parse(json).at("Config", "Tty").value());
+        return invocation.get(ContainerRoutes.of(container, "json")).is("Config", "Tty");
     }
 
     static void print(Invocation invocation, InputStream output, boolean terminal) throws IOException {

@@ -2,6 +2,7 @@ package dev.muster.cli.container;
 
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
@@ -9,10 +10,12 @@ import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.transport.DaemonFailure;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** {@code stats}: the resource usage of containers, shown once or refreshed every second. */
 final class ContainerUse {
@@ -82,21 +85,21 @@ final class ContainerUse {
      * The statistics of the named containers, or of all. A container that disappears meanwhile is left out, unless the
      * user named it.
      */
-    private static Map<String, JsonFields> sample(Invocation invocation) {
-        List<String> named = invocation.arguments().rest();
+    private static Map<String, JsonValue> sample(Invocation invocation) {
+        List<String> named = invocation.operands();
         var wanted = named;
         if (named.isEmpty()) {
             var path = ContainerRoutes.LIST.with("all", invocation.is("all"));
-            wanted = JsonFields.parse(invocation.daemon().json(path.toString())).items().stream()
-                    .map(container -> container.at("Id").text())
+            wanted = invocation.get(path).items().stream()
+                    .map(container -> container.text("Id"))
                     .toList();
         }
-        Map<String, JsonFields> found = new java.util.LinkedHashMap<>();
+        Map<String, JsonValue> found = new LinkedHashMap<>();
         for (var container : wanted) {
             var path =
                     ContainerRoutes.of(container, "stats").with("stream", "0").with("one-shot", true);
             try {
-                found.put(container, JsonFields.parse(invocation.daemon().json(path.toString())));
+                found.put(container, invocation.get(path));
             } catch (DaemonFailure failure) {
                 if (!named.isEmpty() || !failure.isNotFound()) {
                     throw failure;
@@ -106,26 +109,24 @@ final class ContainerUse {
         return found;
     }
 
-    private static Row row(JsonFields now, @org.jspecify.annotations.Nullable JsonFields before, boolean whole) {
-        long used = now.at("memory_stats", "usage").number();
-        long limit = now.at("memory_stats", "limit").number();
+    private static Row row(JsonValue now, @Nullable JsonValue before, boolean whole) {
+        long used = now.number("memory_stats", "usage");
+        long limit = now.number("memory_stats", "limit");
         Map<String, Long> disk = new HashMap<>();
-        now.at("blkio_stats", "io_service_bytes_recursive")
-                .items()
-                .forEach(entry ->
-                        disk.merge(entry.at("op").text(), entry.at("value").number(), Long::sum));
+        now.items("blkio_stats", "io_service_bytes_recursive")
+                .forEach(entry -> disk.merge(entry.text("op"), entry.number("value"), Long::sum));
         long received = 0;
         long sent = 0;
-        for (Object network : now.at("networks").map().values()) {
-            received += new JsonFields(network).at("rx_bytes").number();
-            sent += new JsonFields(network).at("tx_bytes").number();
+        for (Object network : now.map("networks").values()) {
+            received += new JsonValue(network).number("rx_bytes");
+            sent += new JsonValue(network).number("tx_bytes");
         }
-        var id = now.at("id").text();
+        var id = now.text("id");
         return Row.of(
                 "ID",
                 whole ? id : Words.shortId(id),
                 "Name",
-                now.at("name").text().replaceFirst("^/", ""),
+                now.text("name").replaceFirst("^/", ""),
                 "CPUPerc",
                 percent(processors(now, before)),
                 "MemUsage",
@@ -137,21 +138,18 @@ final class ContainerUse {
                 "BlockIO",
                 Bytes.onDisk(disk.getOrDefault("read", 0L)) + " / " + Bytes.onDisk(disk.getOrDefault("write", 0L)),
                 "PIDs",
-                now.at("pids_stats", "current").number());
+                now.number("pids_stats", "current"));
     }
 
     /** The CPU usage as Docker counts it: 100 % is one processor. */
-    private static double processors(JsonFields now, @org.jspecify.annotations.Nullable JsonFields before) {
+    private static double processors(JsonValue now, @Nullable JsonValue before) {
         if (before == null) {
             return 0;
         }
-        double own = now.at("cpu_stats", "cpu_usage", "total_usage").number()
-                - before.at("cpu_stats", "cpu_usage", "total_usage").number();
-        double all = now.at("cpu_stats", "system_cpu_usage").number()
-                - before.at("cpu_stats", "system_cpu_usage").number();
-        return own <= 0 || all <= 0
-                ? 0
-                : own / all * now.at("cpu_stats", "online_cpus").number() * 100;
+        double own = now.number("cpu_stats", "cpu_usage", "total_usage")
+                - before.number("cpu_stats", "cpu_usage", "total_usage");
+        double all = now.number("cpu_stats", "system_cpu_usage") - before.number("cpu_stats", "system_cpu_usage");
+        return own <= 0 || all <= 0 ? 0 : own / all * now.number("cpu_stats", "online_cpus") * 100;
     }
 
     private static String percent(double value) {

@@ -6,6 +6,7 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Bytes;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
@@ -70,8 +71,8 @@ final class CopyCommand {
     }
 
     private int run() {
-        var source = invocation.arguments().rest().getFirst();
-        var destination = invocation.arguments().rest().getLast();
+        var source = invocation.operands().getFirst();
+        var destination = invocation.operands().getLast();
         var from = ContainerPath.of(source);
         var to = ContainerPath.of(destination);
         if (from.isPresent() == to.isPresent()) {
@@ -91,11 +92,10 @@ final class CopyCommand {
         return 0;
     }
 
-    private Optional<JsonFields> status(ContainerPath file) {
+    private Optional<JsonValue> status(ContainerPath file) {
         try {
             var status = invocation.daemon().streams().head(file.archive().toString(), "x-docker-container-path-stat");
-            return Optional.of(
-                    JsonFields.parse(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
+            return Optional.of(JsonValue.parse(new String(Base64.getDecoder().decode(status), StandardCharsets.UTF_8)));
         } catch (DaemonFailure failure) {
             if (failure.isNotFound()) {
                 return Optional.empty();
@@ -104,13 +104,13 @@ final class CopyCommand {
         }
     }
 
-    private static boolean isDirectory(JsonFields status) {
-        return (status.at("mode").number() & DIRECTORY) != 0;
+    private static boolean isDirectory(JsonValue status) {
+        return (status.number("mode") & DIRECTORY) != 0;
     }
 
     private ContainerPath followed(ContainerPath file) {
         return status(file)
-                .map(status -> status.at("linkTarget").text())
+                .map(status -> status.text("linkTarget"))
                 .filter(target -> !target.isEmpty())
                 .map(target -> new ContainerPath(file.container(), target))
                 .orElse(file);

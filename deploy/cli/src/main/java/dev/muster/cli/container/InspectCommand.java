@@ -34,19 +34,15 @@ public final class InspectCommand {
 
     public static Command command() {
         return Command.of(
-                        "inspect",
-                        "[OPTIONS] NAME|ID [NAME|ID...]",
-                        "Show objects of any kind in full",
-                        () -> new Flags()
-                                .formatWithShorthand()
-                                .bool("size", 's', "Show containers' sizes")
-                                .text("type", "Show only objects of this kind"),
-                        invocation -> Inspection.print(
-                                invocation,
-                                invocation.text("format"),
-                                invocation.arguments().rest(),
-                                name -> find(invocation, name)))
-                .arguments(1, Command.ANY);
+                "inspect",
+                "[OPTIONS] NAME|ID [NAME|ID...]",
+                "Show objects of any kind in full",
+                () -> new Flags()
+                        .formatWithShorthand()
+                        .bool("size", 's', "Show containers' sizes")
+                        .text("type", "Show only objects of this kind"),
+                invocation -> Inspection.print(
+                        invocation, invocation.text("format"), invocation.operands(), name -> find(invocation, name)));
     }
 
     private static Inspection.Found find(Invocation invocation, String name) {

@@ -28,7 +28,6 @@ final class RunCommands {
                             invocation.print(make(invocation, true));
                             return 0;
                         })
-                .arguments(1, Command.ANY)
                 .flagsFirst();
     }
 
@@ -41,7 +40,6 @@ final class RunCommands {
                                 .bool("detach", 'd', "Run in the background and print the container's id")
                                 .addAll(RunFlags.create()),
                         RunCommands::makeAndStart)
-                .arguments(1, Command.ANY)
                 .flagsFirst()
                 .exits(ExitCodes.of(NOT_STARTED)
                         .with(CANNOT_RUN, "the command cannot be run")
@@ -50,14 +48,13 @@ final class RunCommands {
 
     static Command start() {
         return Command.of(
-                        "start",
-                        "[OPTIONS] CONTAINER [CONTAINER...]",
-                        "Start stand-alone containers",
-                        () -> Attachment.flags()
-                                .bool("attach", 'a', "Follow the container's output until the container ends")
-                                .bool("interactive", 'i', "Also attach standard input"),
-                        RunCommands::startEach)
-                .arguments(1, Command.ANY);
+                "start",
+                "[OPTIONS] CONTAINER [CONTAINER...]",
+                "Start stand-alone containers",
+                () -> Attachment.flags()
+                        .bool("attach", 'a', "Follow the container's output until the container ends")
+                        .bool("interactive", 'i', "Also attach standard input"),
+                RunCommands::startEach);
     }
 
     private static String make(Invocation invocation, boolean attached) {
@@ -65,10 +62,7 @@ final class RunCommands {
         var image = spec.getContainer().getImage();
         if (!invocation.text("pull").equals("always")) {
             try {
-                return invocation
-                        .daemon()
-                        .call(NodeCalls.createContainer(), spec)
-                        .getId();
+                return invocation.call(NodeCalls.createContainer(), spec).getId();
             } catch (DaemonFailure failure) {
                 if (!failure.isNotFound() || invocation.text("pull").equals("never")) {
                     throw failure;
@@ -77,7 +71,7 @@ final class RunCommands {
             }
         }
         ImageTransfers.pullQuietly(invocation, image);
-        return invocation.daemon().call(NodeCalls.createContainer(), spec).getId();
+        return invocation.call(NodeCalls.createContainer(), spec).getId();
     }
 
     private static int makeAndStart(Invocation invocation) {
@@ -112,7 +106,7 @@ final class RunCommands {
         if (!invocation.is("attach") && !invocation.is("interactive")) {
             return ContainerLife.each(invocation, "start");
         }
-        if (invocation.arguments().rest().size() > 1) {
+        if (invocation.operands().size() > 1) {
             throw new CommandFailure("only one container can be started and attached to");
         }
         return follow(invocation, invocation.arguments().first());

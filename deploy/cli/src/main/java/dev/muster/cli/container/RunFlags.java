@@ -11,7 +11,6 @@ import java.util.List;
 
 /** The flags that describe a stand-alone container, with Docker's names. */
 final class RunFlags {
-    private static final char NONE = 0;
 
     private RunFlags() {}
 
@@ -32,7 +31,6 @@ final class RunFlags {
                 .bool("rm", "Remove the container and its anonymous volumes when it ends")
                 .checked(
                         "pull",
-                        NONE,
                         "string",
                         "missing",
                         "When to pull the image: missing, always or never",
@@ -53,26 +51,20 @@ final class RunFlags {
 
     private static Flags surroundings(Flags flags) {
         return changeable(flags.section("Network")
-                .list(
-                        "network",
-                        NONE,
-                        "network",
-                        "bridge, host, none, or attachable overlay networks",
-                        NetworkOption::parse)
+                .list("network", "network", "bridge, host, none, or attachable overlay networks", NetworkOption::parse)
                 .list("network-alias", "More names for the container in its first network")
                 .list("publish", 'p', "port", "Ports to publish on this host: 8080:80", PublishOption::parse)
                 .bool("publish-all", 'P', "Publish all exposed ports, on free ports of this host")
                 .list("expose", "Ports to expose in addition to those of the image")
                 .text("hostname", "Host name of the container")
-                .list("add-host", NONE, "list", "Entries of /etc/hosts: NAME:IP", Pairs::host)
-                .list("dns", NONE, "list", "DNS servers", Pairs::dns)
+                .list("add-host", "list", "Entries of /etc/hosts: NAME:IP", Pairs::host)
+                .list("dns", "list", "DNS servers", Pairs::dns)
                 .list("dns-option", "DNS options")
                 .list("dns-search", "DNS search domains")
                 .section("Files")
                 .list("volume", 'v', "Volumes and directories: [SOURCE:]TARGET[:ro]")
                 .list(
                         "mount",
-                        NONE,
                         "mount",
                         "Mounts in the long form: type=volume,source=data,target=/data",
                         MountOption::parse)
@@ -88,20 +80,14 @@ final class RunFlags {
                 .list("device", "Devices of the host: PATH[:TARGET[:rwm]] (needs musterd --allow-privileged)")
                 .list("sysctl", "Kernel parameters: KEY=VALUE")
                 .section("Limits and restarts")
-                .list("ulimit", NONE, "ulimit", "Limits of processes: NAME=SOFT[:HARD]", Pairs::ulimit));
+                .list("ulimit", "ulimit", "Limits of processes: NAME=SOFT[:HARD]", Pairs::ulimit));
     }
 
     /** Adds the flags that {@code update} has too. */
     static Flags changeable(Flags flags) {
         return flags.checked("memory", 'm', "bytes", "", "Maximum memory", ByteSize::parse)
                 .bytes("memory-reservation", "Soft memory limit, which applies when the host is short of memory")
-                .checked(
-                        "memory-swap",
-                        NONE,
-                        "bytes",
-                        "",
-                        "Maximum memory and swap together; -1: no limit",
-                        RunSpec::swap)
+                .checked("memory-swap", "bytes", "", "Maximum memory and swap together; -1: no limit", RunSpec::swap)
                 .decimal("cpus", "Maximum number of CPUs")
                 .count("cpu-shares", 'c', "", "Relative CPU weight; other containers have 1024")
                 .count("cpu-period", "", "Length of the CPU quota period in microseconds")
@@ -110,13 +96,7 @@ final class RunFlags {
                 .text("cpuset-mems", "Memory nodes that the container may use")
                 .integer("pids-limit", "", "Maximum number of processes; -1: no limit")
                 .count("blkio-weight", "", "Relative weight of the container's disk I/O, from 10 to 1000")
-                .checked(
-                        "restart",
-                        NONE,
-                        "string",
-                        "",
-                        "no, always, unless-stopped or on-failure[:TIMES]",
-                        RunSpec::restart);
+                .checked("restart", "string", "", "no, always, unless-stopped or on-failure[:TIMES]", RunSpec::restart);
     }
 
     private static void checkPull(String word) {

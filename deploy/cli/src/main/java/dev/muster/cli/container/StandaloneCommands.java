@@ -4,11 +4,10 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Pruned;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The commands for containers that belong to no service. */
 public final class StandaloneCommands {
@@ -25,75 +23,59 @@ public final class StandaloneCommands {
     private StandaloneCommands() {}
 
     /** The commands that are also top-level commands of {@code muster}, by name. */
-    public static Map<String, Supplier<Command>> shortForms() {
+    static Map<String, Supplier<Command>> shortForms() {
         return Map.of(
                 "create", RunCommands::create,
                 "run", RunCommands::run,
                 "start", RunCommands::start,
                 "rm",
                         () -> Command.of(
-                                        "rm",
-                                        SOME,
-                                        "Remove stand-alone containers",
-                                        () -> new Flags()
-                                                .bool("force", 'f', "Kill and remove running containers")
-                                                .bool("volumes", 'v', "Also remove the containers' anonymous volumes"),
-                                        StandaloneCommands::remove)
-                                .arguments(1, Command.ANY),
+                                "rm",
+                                SOME,
+                                "Remove stand-alone containers",
+                                () -> new Flags()
+                                        .bool("force", 'f', "Kill and remove running containers")
+                                        .bool("volumes", 'v', "Also remove the containers' anonymous volumes"),
+                                StandaloneCommands::remove),
                 "rename",
                         () -> Command.of(
-                                        "rename",
-                                        "CONTAINER NAME",
-                                        "Rename a stand-alone container",
-                                        Flags::none,
-                                        StandaloneCommands::rename)
-                                .arguments(2, 2),
+                                "rename",
+                                "CONTAINER NAME",
+                                "Rename a stand-alone container",
+                                Flags::none,
+                                StandaloneCommands::rename),
                 "update",
                         () -> Command.of(
-                                        "update",
-                                        SOME,
-                                        "Change limits and restarts of stand-alone containers",
-                                        () -> RunFlags.changeable(new Flags()),
-                                        StandaloneCommands::update)
-                                .arguments(1, Command.ANY),
+                                "update",
+                                SOME,
+                                "Change limits and restarts of stand-alone containers",
+                                () -> RunFlags.changeable(new Flags()),
+                                StandaloneCommands::update),
                 "port",
                         () -> Command.of(
-                                        "port",
-                                        "CONTAINER [PORT[/PROTOCOL]]",
-                                        "Show the ports that a container has on its host",
-                                        Flags::none,
-                                        StandaloneCommands::ports)
-                                .arguments(1, 2));
+                                "port",
+                                "CONTAINER [PORT[/PROTOCOL]]",
+                                "Show the ports that a container has on its host",
+                                Flags::none,
+                                StandaloneCommands::ports));
     }
 
-    static Stream<Command> all() {
-        var prune = Command.of(
+    static Command prune() {
+        return Command.of(
                 "prune",
                 "[OPTIONS]",
                 "Remove stand-alone containers that do not run",
-                () -> new Flags()
-                        .list(
-                                "filter",
-                                '\0',
-                                "filter",
-                                "Only objects that match label=KEY[=VALUE] or until=TIME",
-                                Filters::check)
-                        .bool("force", 'f', "Do not ask for confirmation"),
+                () -> Pruned.flags(new Flags()),
                 StandaloneCommands::askAndPrune);
-        return Stream.concat(shortForms().values().stream().map(Supplier::get), Stream.of(prune));
     }
 
     private static int remove(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), container -> {
+        return EachOf.run(invocation, container -> {
             try {
-                invocation
-                        .daemon()
-                        .json(
-                                "DELETE",
-                                ContainerRoutes.of(container)
-                                        .with("force", invocation.is("force"))
-                                        .with("v", invocation.is("volumes")),
-                                "");
+                var route = ContainerRoutes.of(container)
+                        .with("force", invocation.is("force"))
+                        .with("v", invocation.is("volumes"));
+                invocation.daemon().json("DELETE", route, "");
                 invocation.print(container);
             } catch (DaemonFailure failure) {
                 if (!failure.isNotFound() || !invocation.is("force")) {
@@ -104,7 +86,7 @@ public final class StandaloneCommands {
     }
 
     private static int rename(Invocation invocation) {
-        var words = invocation.arguments().rest();
+        var words = invocation.operands();
         invocation
                 .daemon()
                 .json("POST", ContainerRoutes.of(words.getFirst(), "rename").with("name", words.getLast()), "");
@@ -124,18 +106,14 @@ public final class StandaloneCommands {
                 .limits()
                 .getAllFields()
                 .forEach((field, value) -> body.put(field.getJsonName(), value));
-        return EachOf.run(invocation.arguments().rest(), container -> {
+        return EachOf.echo(invocation, container -> {
             invocation.daemon().json("POST", ContainerRoutes.of(container, "update"), Json.compact(body));
-            invocation.print(container);
         });
     }
 
     private static int ports(Invocation invocation) {
-        var words = invocation.arguments().rest();
-        var ports = JsonFields.parse(invocation
-                        .daemon()
-                        .json(ContainerRoutes.of(words.getFirst(), "json").toString()))
-                .at("NetworkSettings", "Ports");
+        var words = invocation.operands();
+        var ports = invocation.get(ContainerRoutes.of(words.getFirst(), "json")).at("NetworkSettings", "Ports");
         if (words.size() == 1) {
             ports.map()
                     .keySet()
@@ -151,27 +129,21 @@ public final class StandaloneCommands {
         return 0;
     }
 
-    private static List<String> addresses(JsonFields ports, String port) {
-        return ports.at(port).items().stream()
-                .map(bound ->
-                        bound.at("HostIp").text() + ":" + bound.at("HostPort").text())
+    private static List<String> addresses(JsonValue ports, String port) {
+        return ports.items(port).stream()
+                .map(bound -> bound.text("HostIp") + ":" + bound.text("HostPort"))
                 .toList();
     }
 
     private static int askAndPrune(Invocation invocation) {
-        var question =
-                "WARNING! This will remove all stopped containers of this node.\nAre you sure you want to continue? [y/N] ";
-        if (!invocation.is("force") && !Question.ask(invocation.console(), question)) {
-            throw invocation.failure("container prune has been cancelled");
-        }
-        Pruned.printSpace(
-                invocation.console(), prune(invocation, invocation.arguments().list("filter")));
+        Pruned.confirm(invocation, "container", " all stopped containers of this node.");
+        Pruned.printSpace(invocation.console(), prune(invocation, invocation.list("filter")));
         return 0;
     }
 
     /** Prints the removed containers, and returns the number of bytes freed. */
     public static long prune(Invocation invocation, List<String> filters) {
-        var answer = JsonObject.parse(
+        var answer = JsonValue.parse(
                 invocation.daemon().json("POST", Route.to("/containers/prune").filters(Filters.of(filters)), ""));
         Pruned.print(invocation.console(), "Deleted Containers:", answer.texts("ContainersDeleted"));
         return answer.number("SpaceReclaimed");

@@ -2,7 +2,6 @@ package dev.muster.cli.context;
 
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
@@ -28,69 +27,49 @@ public final class ContextCommands {
 
     private ContextCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "context",
-                "Manage contexts (named daemons)",
-                List.of(
-                        Command.of(
-                                        "create",
-                                        "[OPTIONS] CONTEXT",
-                                        "Create a context",
-                                        ContextCommands::createFlags,
-                                        ContextCommands::create)
-                                .arguments(1, 1),
-                        Command.of(
-                                        "export",
-                                        "CONTEXT [FILE|-]",
-                                        "Write a context to a file",
-                                        Flags::none,
-                                        ContextTransfer::export)
-                                .arguments(1, 2),
-                        Command.of(
-                                        "import",
-                                        "CONTEXT FILE|-",
-                                        "Create a context from an exported file",
-                                        Flags::none,
-                                        ContextTransfer::take)
-                                .arguments(2, 2),
-                        Command.of(
-                                        "inspect",
-                                        "[OPTIONS] [CONTEXT...]",
-                                        "Show contexts in full",
-                                        () -> new Flags().formatWithShorthand(),
-                                        ContextInspect::run)
-                                .arguments(0, Command.ANY),
-                        Command.of(
-                                        "ls",
-                                        "[OPTIONS]",
-                                        "List contexts",
-                                        ContextCommands::listFlags,
-                                        ContextCommands::list)
-                                .alias("list"),
-                        Command.of(
-                                        "rm",
-                                        "[OPTIONS] CONTEXT [CONTEXT...]",
-                                        "Remove contexts",
-                                        ContextCommands::removeFlags,
-                                        ContextCommands::remove)
-                                .alias("remove")
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                "show",
-                                "",
-                                "Print the name of the current context",
-                                Flags::none,
-                                ContextCommands::show),
-                        Command.of(
-                                        "update",
-                                        "[OPTIONS] CONTEXT",
-                                        "Change a context",
-                                        ContextCommands::updateFlags,
-                                        ContextCommands::update)
-                                .arguments(1, 1),
-                        Command.of("use", "CONTEXT", "Set the current context", Flags::none, ContextCommands::use)
-                                .arguments(1, 1)));
+    public static List<Command> commands() {
+        return List.of(
+                Command.of(
+                        "create",
+                        "[OPTIONS] CONTEXT",
+                        "Create a context",
+                        ContextCommands::createFlags,
+                        ContextCommands::create),
+                Command.of(
+                        "export",
+                        "CONTEXT [FILE|-]",
+                        "Write a context to a file",
+                        Flags::none,
+                        ContextTransfer::export),
+                Command.of(
+                        "import",
+                        "CONTEXT FILE|-",
+                        "Create a context from an exported file",
+                        Flags::none,
+                        ContextTransfer::take),
+                Command.of(
+                        "inspect",
+                        "[OPTIONS] [CONTEXT...]",
+                        "Show contexts in full",
+                        () -> new Flags().formatWithShorthand(),
+                        ContextInspect::run),
+                Command.of("ls", "[OPTIONS]", "List contexts", ContextCommands::listFlags, ContextCommands::list)
+                        .alias("list"),
+                Command.of(
+                                "rm",
+                                "[OPTIONS] CONTEXT [CONTEXT...]",
+                                "Remove contexts",
+                                ContextCommands::removeFlags,
+                                ContextCommands::remove)
+                        .alias("remove"),
+                Command.of("show", "", "Print the name of the current context", Flags::none, ContextCommands::show),
+                Command.of(
+                        "update",
+                        "[OPTIONS] CONTEXT",
+                        "Change a context",
+                        ContextCommands::updateFlags,
+                        ContextCommands::update),
+                Command.of("use", "CONTEXT", "Set the current context", Flags::none, ContextCommands::use));
     }
 
     /** The names of all contexts, for completion. */
@@ -135,7 +114,7 @@ public final class ContextCommands {
         if (store.has(name)) {
             throw new CommandFailure("context \"" + name + "\" already exists");
         }
-        List<String> docker = invocation.arguments().list("docker");
+        List<String> docker = invocation.list("docker");
         String from = invocation.arguments().find("from").orElseGet(() -> current(invocation));
         Optional<Context> model = from.equals(ContextStore.DEFAULT) || !docker.isEmpty()
                 ? Optional.empty()
@@ -152,7 +131,7 @@ public final class ContextCommands {
     private static int update(Invocation invocation) {
         var store = new ContextStore(invocation.console());
         Context before = store.get(invocation.arguments().first());
-        List<String> docker = invocation.arguments().list("docker");
+        List<String> docker = invocation.list("docker");
         Endpoint endpoint = docker.isEmpty() ? Endpoint.of(before) : Endpoint.parse(invocation, docker);
         store(invocation, before.name(), before.document(), endpoint);
         invocation.print(before.name());
@@ -237,7 +216,7 @@ public final class ContextCommands {
     private static int remove(Invocation invocation) {
         var store = new ContextStore(invocation.console());
         String current = CurrentContext.read(invocation.console());
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.echo(invocation, name -> {
             if (name.equals(ContextStore.DEFAULT)) {
                 throw new CommandFailure("context \"default\" cannot be removed");
             }
@@ -248,7 +227,6 @@ public final class ContextCommands {
             if (name.equals(current)) {
                 CurrentContext.write(invocation.console(), ContextStore.DEFAULT);
             }
-            invocation.print(name);
         });
     }
 }

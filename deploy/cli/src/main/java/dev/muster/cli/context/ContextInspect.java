@@ -15,14 +15,13 @@ final class ContextInspect {
     private ContextInspect() {}
 
     static int run(Invocation invocation) {
-        List<String> named = invocation.arguments().rest();
+        List<String> named = invocation.operands();
         List<String> names = named.isEmpty() ? List.of(ContextCommands.current(invocation)) : named;
         return Inspection.print(
                 invocation,
                 invocation.text("format"),
-                "context",
                 names,
-                name -> Json.compact(document(invocation, name)));
+                name -> new Inspection.Found("context", Json.compact(document(invocation, name))));
     }
 
     private static Map<String, Object> document(Invocation invocation, String name) {

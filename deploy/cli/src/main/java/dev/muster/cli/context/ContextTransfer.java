@@ -45,9 +45,7 @@ final class ContextTransfer {
         files.put(META, Json.compact(context.document()).getBytes(StandardCharsets.UTF_8));
         context.files().forEach((file, path) -> files.put(TLS + file, Endpoint.content(path)));
         byte[] archive = tar(files);
-        String target = invocation.arguments().rest().size() > 1
-                ? invocation.arguments().rest().get(1)
-                : name + ".dockercontext";
+        String target = invocation.operands().size() > 1 ? invocation.operands().get(1) : name + ".dockercontext";
         if (target.equals("-")) {
             if (invocation.console().terminal().out()) {
                 throw new CommandFailure("cowardly refusing to export to a terminal, specify a file path");
@@ -90,7 +88,7 @@ final class ContextTransfer {
 
     static int take(Invocation invocation) {
         String name = invocation.arguments().first();
-        String source = invocation.arguments().rest().get(1);
+        String source = invocation.operands().get(1);
         var store = new ContextStore(invocation.console());
         ContextStore.check(name);
         if (store.has(name)) {

@@ -50,7 +50,6 @@ public final class ExecCommand {
                         "Run a command in a container, on whichever node it is",
                         ExecCommand::flags,
                         invocation -> new ExecCommand(invocation).run())
-                .arguments(2, Command.ANY)
                 .flagsFirst()
                 .exits(ExitCodes.of(1)
                         .with(126, "the command cannot be run")
@@ -147,7 +146,7 @@ public final class ExecCommand {
     }
 
     private ExecOrder order() {
-        var words = invocation.arguments().rest();
+        var words = invocation.operands();
         var order = ExecOrder.newBuilder()
                 .setTask(words.getFirst())
                 .addAllCommand(words.subList(1, words.size()))
@@ -157,8 +156,8 @@ public final class ExecCommand {
                 .setTerminal(terminal)
                 .setPrivileged(invocation.is("privileged"));
         var console = invocation.console();
-        invocation.arguments().list("env-file").forEach(file -> order.addAllEnv(EnvFile.read(file, console)));
-        invocation.arguments().list("env").forEach(variable -> order.addEnv(EnvFile.expand(variable, console)));
+        invocation.list("env-file").forEach(file -> order.addAllEnv(EnvFile.read(file, console)));
+        invocation.list("env").forEach(variable -> order.addEnv(EnvFile.expand(variable, console)));
         if (terminal && console.terminal().in()) {
             order.setSize(RawTerminal.size());
         }

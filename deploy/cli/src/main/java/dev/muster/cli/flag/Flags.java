@@ -29,16 +29,20 @@ public final class Flags {
     }
 
     public Flags bool(String name, char shorthand, String help) {
-        return add(new Flag(name, shorthand, "", false, "", help, Flags::checkBoolean, true, section));
+        return add(new Flag(name, shorthand, "", false, "", help, Flags::parseBoolean, true, section));
     }
 
     public Flags bool(String name, String help) {
         return bool(name, NONE, help);
     }
 
+    public Flags boolTrue(String name, String help) {
+        return boolTrue(name, NONE, help);
+    }
+
     /** A boolean that is true unless the user says {@code --name=false}. */
     public Flags boolTrue(String name, char shorthand, String help) {
-        return add(new Flag(name, shorthand, "", false, "true", help, Flags::checkBoolean, true, section));
+        return add(new Flag(name, shorthand, "", false, "true", help, Flags::parseBoolean, true, section));
     }
 
     public Flags text(String name, String help) {
@@ -47,6 +51,14 @@ public final class Flags {
 
     public Flags text(String name, char shorthand, String help) {
         return text(name, shorthand, "string", "", help);
+    }
+
+    public Flags text(String name, String word, String defaultText, String help) {
+        return text(name, NONE, word, defaultText, help);
+    }
+
+    public Flags checked(String name, String word, String defaultText, String help, Flag.Check check) {
+        return checked(name, NONE, word, defaultText, help, check);
     }
 
     public Flags text(String name, char shorthand, String word, String defaultText, String help) {
@@ -63,6 +75,10 @@ public final class Flags {
 
     public Flags list(String name, char shorthand, String help) {
         return list(name, shorthand, "list", help, _ -> {});
+    }
+
+    public Flags list(String name, String word, String help, Flag.Check check) {
+        return list(name, NONE, word, help, check);
     }
 
     public Flags list(String name, char shorthand, String word, String help, Flag.Check check) {
@@ -139,12 +155,7 @@ public final class Flags {
         return this;
     }
 
-    /** Adds a flag that another command or section has declared. */
-    public Flags put(Flag flag) {
-        return add(flag);
-    }
-
-    private Flags add(Flag flag) {
+    public Flags add(Flag flag) {
         flags.add(flag);
         return this;
     }
@@ -178,10 +189,6 @@ public final class Flags {
             case "0", "f", "F", "false", "FALSE", "False" -> false;
             default -> throw new SyntaxFailure("\"" + text + "\" is neither true nor false");
         };
-    }
-
-    private static void checkBoolean(String text) {
-        parseBoolean(text);
     }
 
     private static void checkCount(String text) {

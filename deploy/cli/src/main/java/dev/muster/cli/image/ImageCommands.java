@@ -1,13 +1,11 @@
 package dev.muster.cli.image;
 
 import dev.muster.cli.command.Command;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Pruned;
 import dev.muster.cli.transport.Route;
@@ -20,38 +18,33 @@ import java.util.function.Supplier;
 /** The commands of {@code muster image}, and those that have a short form. */
 public final class ImageCommands {
 
-    private static final char NONE = 0;
     static final Route IMAGES = Route.to("/images");
 
     private ImageCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "image",
-                "Manage images of this node",
-                List.of(
-                        ImageHistory.command(),
-                        ImageTransfers.importFiles(),
-                        Command.of(
-                                        "inspect",
-                                        "[OPTIONS] IMAGE [IMAGE...]",
-                                        "Show images in full",
-                                        () -> new Flags().formatWithShorthand(),
-                                        ImageCommands::inspect)
-                                .arguments(1, Command.ANY),
-                        ImageTransfers.load(),
-                        ImageList.command("ls").alias("list"),
-                        Command.of(
-                                "prune",
-                                "[OPTIONS]",
-                                "Remove images that nothing on this node uses",
-                                ImageCommands::pruneFlags,
-                                ImageCommands::prune),
-                        ImageTransfers.pull(),
-                        ImageTransfers.push(),
-                        remove("rm").alias("remove"),
-                        ImageTransfers.save(),
-                        tag()));
+    public static List<Command> commands() {
+        return List.of(
+                ImageHistory.command(),
+                ImageTransfers.importFiles(),
+                Command.of(
+                        "inspect",
+                        "[OPTIONS] IMAGE [IMAGE...]",
+                        "Show images in full",
+                        () -> new Flags().formatWithShorthand(),
+                        ImageCommands::inspect),
+                ImageTransfers.load(),
+                ImageList.command("ls").alias("list"),
+                Command.of(
+                        "prune",
+                        "[OPTIONS]",
+                        "Remove images that nothing on this node uses",
+                        ImageCommands::pruneFlags,
+                        ImageCommands::prune),
+                ImageTransfers.pull(),
+                ImageTransfers.push(),
+                remove("rm").alias("remove"),
+                ImageTransfers.save(),
+                tag());
     }
 
     /** The top-level short forms by name, in the order of help. They are the same commands as in the group. */
@@ -70,45 +63,38 @@ public final class ImageCommands {
     }
 
     private static int inspect(Invocation invocation) {
-        return Inspection.print(
-                invocation,
-                invocation.text("format"),
-                "image",
-                invocation.arguments().rest(),
-                name -> invocation.daemon().json(IMAGES.name(name).part("json").toString()));
+        return Inspection.print(invocation, "image", name -> IMAGES.name(name).part("json"));
     }
 
     private static Command tag() {
         return Command.of("tag", "IMAGE NAME[:TAG]", "Give an image an additional name", Flags::none, invocation -> {
-                    List<String> names = invocation.arguments().rest();
-                    Route route = IMAGES.name(names.getFirst()).part("tag").with("repo", names.getLast());
-                    invocation.daemon().json("POST", route, "");
-                    return 0;
-                })
-                .arguments(2, 2);
+            List<String> names = invocation.operands();
+            Route route = IMAGES.name(names.getFirst()).part("tag").with("repo", names.getLast());
+            invocation.daemon().json("POST", route, "");
+            return 0;
+        });
     }
 
     private static Command remove(String name) {
         return Command.of(
-                        name,
-                        "[OPTIONS] IMAGE [IMAGE...]",
-                        "Remove names of images, and images without a name",
-                        () -> new Flags().bool("force", 'f', "Also remove an image with names in several repositories"),
-                        ImageCommands::remove)
-                .arguments(1, Command.ANY);
+                name,
+                "[OPTIONS] IMAGE [IMAGE...]",
+                "Remove names of images, and images without a name",
+                () -> new Flags().bool("force", 'f', "Also remove an image with names in several repositories"),
+                ImageCommands::remove);
     }
 
     private static int remove(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.run(invocation, name -> {
             Route route = IMAGES.name(name).with("force", invocation.is("force"));
-            lines(JsonObject.parseList(invocation.daemon().json("DELETE", route, "")))
+            lines(JsonValue.parse(invocation.daemon().json("DELETE", route, "")).items())
                     .forEach(invocation::print);
         });
     }
 
-    private static List<String> lines(List<JsonObject> removed) {
+    private static List<String> lines(List<JsonValue> removed) {
         List<String> lines = new ArrayList<>();
-        for (JsonObject each : removed) {
+        for (JsonValue each : removed) {
             String untagged = each.text("Untagged");
             lines.add(untagged.isEmpty() ? "Deleted: " + each.text("Deleted") : "Untagged: " + untagged);
         }
@@ -116,27 +102,14 @@ public final class ImageCommands {
     }
 
     private static Flags pruneFlags() {
-        return new Flags()
-                .bool("all", 'a', "Also remove images that have a name")
-                .list(
-                        "filter",
-                        NONE,
-                        "filter",
-                        "Only objects that match label=KEY[=VALUE] or until=TIME",
-                        Filters::check)
-                .bool("force", 'f', "Do not ask for confirmation");
+        return Pruned.flags(new Flags().bool("all", 'a', "Also remove images that have a name"));
     }
 
     private static int prune(Invocation invocation) {
         boolean all = invocation.is("all");
-        String question = "WARNING! This will remove all images of this node "
-                + (all ? "that no task uses.\n" : "without a name.\n") + "Are you sure you want to continue? [y/N] ";
-        if (!invocation.is("force") && !Question.ask(invocation.console(), question)) {
-            throw invocation.failure("image prune has been cancelled");
-        }
-        Pruned.printSpace(
-                invocation.console(),
-                prune(invocation, all, invocation.arguments().list("filter")));
+        Pruned.confirm(
+                invocation, "image", " all images of this node " + (all ? "that no task uses." : "without a name."));
+        Pruned.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
         return 0;
     }
 
@@ -149,9 +122,9 @@ public final class ImageCommands {
     public static long prune(Invocation invocation, boolean all, List<String> filterTexts) {
         var filters = new ArrayList<>(Filters.of(filterTexts));
         filters.add(Filters.filter("dangling", all ? "false" : "true"));
-        var answer = JsonObject.parse(
+        var answer = JsonValue.parse(
                 invocation.daemon().json("POST", IMAGES.part("prune").filters(filters), ""));
-        Pruned.print(invocation.console(), "Deleted Images:", lines(answer.objects("ImagesDeleted")));
+        Pruned.print(invocation.console(), "Deleted Images:", lines(answer.items("ImagesDeleted")));
         return answer.number("SpaceReclaimed");
     }
 }

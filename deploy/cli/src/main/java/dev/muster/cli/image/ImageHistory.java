@@ -4,7 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
@@ -32,12 +32,7 @@ final class ImageHistory {
 
     static Command command() {
         return Command.of(
-                        "history",
-                        "[OPTIONS] IMAGE",
-                        "Show how an image was built",
-                        ImageHistory::flags,
-                        ImageHistory::run)
-                .arguments(1, 1);
+                "history", "[OPTIONS] IMAGE", "Show how an image was built", ImageHistory::flags, ImageHistory::run);
     }
 
     private static Flags flags() {
@@ -50,20 +45,17 @@ final class ImageHistory {
 
     private static int run(Invocation invocation) {
         var route = ImageCommands.IMAGES.name(invocation.arguments().first()).part("history");
-        List<JsonObject> steps = JsonObject.parseList(invocation.daemon().json(route.toString()));
+        List<JsonValue> steps = invocation.get(route).items();
         boolean whole = invocation.is("no-trunc");
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
-            steps.forEach(step -> invocation.print(ImageList.id(step.text("Id"), whole)));
-            return 0;
-        }
-        LISTING.print(
-                invocation.console(),
-                invocation.text("format"),
-                steps.stream().map(step -> row(invocation, step, whole)).toList());
-        return 0;
+        return LISTING.list(
+                invocation,
+                "",
+                steps,
+                step -> ImageList.id(step.text("Id"), whole),
+                step -> row(invocation, step, whole));
     }
 
-    private static Row row(Invocation invocation, JsonObject step, boolean whole) {
+    private static Row row(Invocation invocation, JsonValue step, boolean whole) {
         boolean human = invocation.is("human");
         Timestamp created =
                 Timestamp.newBuilder().setSeconds(step.number("Created")).build();
@@ -72,7 +64,7 @@ final class ImageHistory {
                 "ID",
                 ImageList.id(step.text("Id"), whole),
                 "CreatedSince",
-                human ? RelativeTime.ago(created, invocation.console().clock().instant()) : RelativeTime.stamp(created),
+                human ? RelativeTime.ago(created, invocation.now()) : RelativeTime.stamp(created),
                 "CreatedAt",
                 RelativeTime.stamp(created),
                 "CreatedBy",

@@ -5,7 +5,7 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
@@ -19,27 +19,12 @@ import java.util.List;
 final class ImageList {
 
     private static final String NONE = "<none>";
-    private static final Listing LISTING = Listing.columns(
-            "Repository", "REPOSITORY", "Tag", "TAG", "ID", "IMAGE ID", "CreatedSince", "CREATED", "Size", "SIZE");
-    private static final Listing WITH_DIGESTS = Listing.columns(
-            "Repository",
-            "REPOSITORY",
-            "Tag",
-            "TAG",
-            "Digest",
-            "DIGEST",
-            "ID",
-            "IMAGE ID",
-            "CreatedSince",
-            "CREATED",
-            "Size",
-            "SIZE");
+    private static final Listing NAMES = Listing.columns("Repository", "REPOSITORY", "Tag", "TAG");
 
     private ImageList() {}
 
     static Command command(String name) {
-        return Command.of(name, "[OPTIONS] [REPOSITORY[:TAG]]", "List images", ImageList::flags, ImageList::run)
-                .arguments(0, 1);
+        return Command.of(name, "[OPTIONS] [REPOSITORY[:TAG]]", "List images", ImageList::flags, ImageList::run);
     }
 
     private static Flags flags() {
@@ -52,20 +37,21 @@ final class ImageList {
     }
 
     private static int run(Invocation invocation) {
-        var texts = new ArrayList<>(invocation.arguments().list("filter"));
-        invocation.arguments().rest().forEach(name -> texts.add("reference=" + name));
+        var texts = new ArrayList<>(invocation.list("filter"));
+        invocation.operands().forEach(name -> texts.add("reference=" + name));
         var route = ImageCommands.IMAGES.part("json").filters(Filters.of(texts));
-        List<JsonObject> images = JsonObject.parseList(invocation.daemon().json(route.toString()));
+        List<JsonValue> images = invocation.get(route).items();
         boolean whole = invocation.is("no-trunc");
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
+        if (Listing.isQuiet(invocation)) {
             images.forEach(image -> invocation.print(id(image.text("Id"), whole)));
             return 0;
         }
         List<Row> rows = new ArrayList<>();
-        for (JsonObject image : images) {
+        for (JsonValue image : images) {
             names(image).forEach(name -> rows.add(row(invocation, image, name, whole)));
         }
-        (invocation.is("digests") ? WITH_DIGESTS : LISTING)
+        (invocation.is("digests") ? NAMES.with("Digest", "DIGEST") : NAMES)
+                .with("ID", "IMAGE ID", "CreatedSince", "CREATED", "Size", "SIZE")
                 .print(invocation.console(), ClientSettings.format(invocation, "imagesFormat"), rows);
         return 0;
     }
@@ -82,7 +68,7 @@ final class ImageList {
     /** The name in one line of the table. */
     private record Name(String repository, String tag, String digest) {}
 
-    private static List<Name> names(JsonObject image) {
+    private static List<Name> names(JsonValue image) {
         List<Name> names = new ArrayList<>();
         List<String> digests = image.texts("RepoDigests");
         for (String name : image.texts("RepoTags")) {
@@ -98,7 +84,7 @@ final class ImageList {
         return names.isEmpty() ? List.of(new Name(NONE, NONE, NONE)) : names;
     }
 
-    private static Row row(Invocation invocation, JsonObject image, Name name, boolean whole) {
+    private static Row row(Invocation invocation, JsonValue image, Name name, boolean whole) {
         Timestamp created =
                 Timestamp.newBuilder().setSeconds(image.number("Created")).build();
         return Row.of(
@@ -106,11 +92,9 @@ final class ImageList {
                         "Tag", name.tag(),
                         "Digest", name.digest(),
                         "ID", id(image.text("Id"), whole),
-                        "CreatedSince",
-                                RelativeTime.ago(
-                                        created, invocation.console().clock().instant()),
+                        "CreatedSince", RelativeTime.ago(created, invocation.now()),
                         "CreatedAt", RelativeTime.stamp(created),
                         "Size", Bytes.onDisk(image.number("Size")))
-                .withLabels(image.object("Labels").texts());
+                .withLabels(image.textMap("Labels"));
     }
 }

@@ -26,15 +26,14 @@ public final class ImageTransfers {
 
     static Command pull() {
         return Command.of(
-                        "pull",
-                        "[OPTIONS] NAME[:TAG|@DIGEST]",
-                        "Get an image from its registry, and keep it",
-                        () -> new Flags()
-                                .bool("all-tags", 'a', "All tags of the repository")
-                                .text("platform", "Platform of the image: must run on this node")
-                                .quiet("Show the name only"),
-                        ImageTransfers::pull)
-                .arguments(1, 1);
+                "pull",
+                "[OPTIONS] NAME[:TAG|@DIGEST]",
+                "Get an image from its registry, and keep it",
+                () -> new Flags()
+                        .bool("all-tags", 'a', "All tags of the repository")
+                        .text("platform", "Platform of the image: must run on this node")
+                        .quiet("Show the name only"),
+                ImageTransfers::pull);
     }
 
     private static int pull(Invocation invocation) {
@@ -89,14 +88,13 @@ public final class ImageTransfers {
 
     static Command push() {
         return Command.of(
-                        "push",
-                        "[OPTIONS] NAME[:TAG]",
-                        "Send an image to its registry",
-                        () -> new Flags()
-                                .bool("all-tags", 'a', "All tags of the repository")
-                                .quiet("Show the name only"),
-                        ImageTransfers::push)
-                .arguments(1, 1);
+                "push",
+                "[OPTIONS] NAME[:TAG]",
+                "Send an image to its registry",
+                () -> new Flags()
+                        .bool("all-tags", 'a', "All tags of the repository")
+                        .quiet("Show the name only"),
+                ImageTransfers::push);
     }
 
     private static int push(Invocation invocation) {
@@ -125,12 +123,11 @@ public final class ImageTransfers {
 
     static Command save() {
         return Command.of(
-                        "save",
-                        "[OPTIONS] IMAGE [IMAGE...]",
-                        "Write images into a tar archive",
-                        () -> new Flags().text("output", 'o', "File to write, instead of standard output"),
-                        ImageTransfers::save)
-                .arguments(1, Command.ANY);
+                "save",
+                "[OPTIONS] IMAGE [IMAGE...]",
+                "Write images into a tar archive",
+                () -> new Flags().text("output", 'o', "File to write, instead of standard output"),
+                ImageTransfers::save);
     }
 
     private static int save(Invocation invocation) {
@@ -139,7 +136,7 @@ public final class ImageTransfers {
             throw new CommandFailure("cowardly refusing to save to a terminal. Use the -o flag or redirect");
         }
         Route route = ImageCommands.IMAGES.part("get");
-        for (String name : invocation.arguments().rest()) {
+        for (String name : invocation.operands()) {
             route = route.with("names", name);
         }
         if (file.isEmpty()) {
@@ -220,19 +217,18 @@ public final class ImageTransfers {
 
     static Command importFiles() {
         return Command.of(
-                        "import",
-                        "[OPTIONS] FILE|- [NAME[:TAG]]",
-                        "Create an image from the files in a tar archive",
-                        () -> new Flags()
-                                .list("change", 'c', "list", "Instruction of a Dockerfile, such as CMD", _ -> {})
-                                .text("message", 'm', "Comment in the image's history")
-                                .text("platform", "Platform of the image: must run on this node"),
-                        ImageTransfers::importFiles)
-                .arguments(1, 2);
+                "import",
+                "[OPTIONS] FILE|- [NAME[:TAG]]",
+                "Create an image from the files in a tar archive",
+                () -> new Flags()
+                        .list("change", 'c', "list", "Instruction of a Dockerfile, such as CMD", _ -> {})
+                        .text("message", 'm', "Comment in the image's history")
+                        .text("platform", "Platform of the image: must run on this node"),
+                ImageTransfers::importFiles);
     }
 
     private static int importFiles(Invocation invocation) {
-        List<String> words = invocation.arguments().rest();
+        List<String> words = invocation.operands();
         String name = words.size() == 2 ? reference(words.getLast()).toString() : "";
         Route route = ImageCommands.IMAGES
                 .part("create")
@@ -240,7 +236,7 @@ public final class ImageTransfers {
                 .with("repo", name)
                 .with("message", invocation.text("message"))
                 .with("platform", invocation.text("platform"));
-        for (String change : invocation.arguments().list("change")) {
+        for (String change : invocation.list("change")) {
             route = route.with("changes", change);
         }
         return send(invocation, route, words.getFirst());

@@ -124,7 +124,7 @@ public final class ManualMain {
         Map<String, Flags> sections = new LinkedHashMap<>();
         for (Flag flag : flags.all()) {
             if (flag.supported()) {
-                sections.computeIfAbsent(flag.section(), _ -> new Flags()).put(flag);
+                sections.computeIfAbsent(flag.section(), _ -> new Flags()).add(flag);
             }
         }
         return sections;
@@ -132,7 +132,7 @@ public final class ManualMain {
 
     private static List<CommandLine.Model.OptionSpec> supported(Flags flags) {
         Flags those = new Flags();
-        flags.all().stream().filter(Flag::supported).forEach(those::put);
+        flags.all().stream().filter(Flag::supported).forEach(those::add);
         return FlagModel.of(those.sort(), true).options();
     }
 }

@@ -16,30 +16,22 @@ final class ConnectCommands {
 
     static Command connect() {
         return Command.of(
-                        "connect",
-                        OPERANDS,
-                        "Attach a stand-alone container to a network",
-                        ConnectCommands::flags,
-                        invocation -> send(
-                                invocation,
-                                "connect",
-                                "EndpointConfig",
-                                Map.of("Aliases", invocation.arguments().list("alias"))))
-                .arguments(2, 2);
+                "connect",
+                OPERANDS,
+                "Attach a stand-alone container to a network",
+                ConnectCommands::flags,
+                invocation ->
+                        send(invocation, "connect", "EndpointConfig", Map.of("Aliases", invocation.list("alias"))));
     }
 
     static Command disconnect() {
         return Command.of(
-                        "disconnect",
-                        OPERANDS,
-                        "Detach a stand-alone container from a network",
-                        () -> new Flags()
-                                .bool(
-                                        "force",
-                                        'f',
-                                        "For Docker's scripts: a container that does not run is detached anyway"),
-                        invocation -> send(invocation, "disconnect", "Force", invocation.is("force")))
-                .arguments(2, 2);
+                "disconnect",
+                OPERANDS,
+                "Detach a stand-alone container from a network",
+                () -> new Flags()
+                        .bool("force", 'f', "For Docker's scripts: a container that does not run is detached anyway"),
+                invocation -> send(invocation, "disconnect", "Force", invocation.is("force")));
     }
 
     private static Flags flags() {
@@ -60,7 +52,7 @@ final class ConnectCommands {
     }
 
     private static int send(Invocation invocation, String verb, String field, Object value) {
-        var words = invocation.arguments().rest();
+        var words = invocation.operands();
         var body = new TreeMap<>(Map.of("Container", words.getLast(), field, value));
         invocation
                 .daemon()

@@ -11,10 +11,9 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
+import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Listing;
@@ -22,91 +21,71 @@ import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.output.Words;
-import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /** The commands of {@code muster network}. */
 public final class NetworkCommands {
-
-    private static final char NONE = 0;
 
     private static final Listing LISTING =
             Listing.columns("ID", "NETWORK ID", "Name", "NAME", "Driver", "DRIVER", "Scope", "SCOPE");
 
     private NetworkCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "network",
-                "Manage networks",
-                List.of(
-                        ConnectCommands.connect(),
-                        Command.of(
-                                        "create",
-                                        "[OPTIONS] NETWORK",
-                                        "Create a network",
-                                        NetworkCommands::createFlags,
-                                        NetworkCommands::create)
-                                .arguments(1, 1),
-                        ConnectCommands.disconnect(),
-                        Command.of(
-                                        "inspect",
-                                        "[OPTIONS] NETWORK [NETWORK...]",
-                                        "Show networks in full",
-                                        NetworkCommands::inspectFlags,
-                                        NetworkCommands::inspect)
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                        "ls",
-                                        "[OPTIONS]",
-                                        "List networks",
-                                        NetworkCommands::listFlags,
-                                        NetworkCommands::list)
-                                .alias("list"),
-                        NetworkPrune.command(),
-                        Command.of(
-                                        "rm",
-                                        "[OPTIONS] NETWORK [NETWORK...]",
-                                        "Remove networks",
-                                        NetworkCommands::removeFlags,
-                                        NetworkCommands::remove)
-                                .alias("remove")
-                                .arguments(1, Command.ANY)));
+    public static List<Command> commands() {
+        return List.of(
+                ConnectCommands.connect(),
+                Command.of(
+                        "create",
+                        "[OPTIONS] NETWORK",
+                        "Create a network",
+                        NetworkCommands::createFlags,
+                        NetworkCommands::create),
+                ConnectCommands.disconnect(),
+                Command.of(
+                        "inspect",
+                        "[OPTIONS] NETWORK [NETWORK...]",
+                        "Show networks in full",
+                        NetworkCommands::inspectFlags,
+                        NetworkCommands::inspect),
+                Command.of("ls", "[OPTIONS]", "List networks", NetworkCommands::listFlags, NetworkCommands::list)
+                        .alias("list"),
+                NetworkPrune.command(),
+                Command.of(
+                                "rm",
+                                "[OPTIONS] NETWORK [NETWORK...]",
+                                "Remove networks",
+                                NetworkCommands::removeFlags,
+                                NetworkCommands::remove)
+                        .alias("remove"));
     }
 
     private static Flags createFlags() {
         return new Flags()
                 .bool("attachable", "Containers outside of services may be attached")
-                .list("aux-address", NONE, "map", "Addresses that are taken: NAME=IP", _ -> {})
+                .list("aux-address", "map", "Addresses that are taken: NAME=IP", _ -> {})
                 .text("config-from", "Network to copy the configuration from")
                 .notYet()
                 .bool("config-only", "Create a configuration only")
                 .notYet()
                 .text("driver", 'd', "string", "overlay", "Driver: overlay connects all nodes")
-                .list("gateway", NONE, "strings", "Gateway of a subnet", _ -> {})
+                .list("gateway", "strings", "Gateway of a subnet", _ -> {})
                 .bool("ingress", "Create the network for published ports")
                 .bool("internal", "Containers reach nothing outside of the network")
-                .list(
-                        "ip-range",
-                        NONE,
-                        "strings",
-                        "Part of a subnet from which containers get their addresses",
-                        _ -> {})
-                .text("ipam-driver", NONE, "string", "default", "IPAM driver, which assigns addresses")
-                .list("ipam-opt", NONE, "map", "Options of the IPAM driver", _ -> {})
-                .boolTrue("ipv4", NONE, "IPv4 addresses")
+                .list("ip-range", "strings", "Part of a subnet from which containers get their addresses", _ -> {})
+                .text("ipam-driver", "string", "default", "IPAM driver, which assigns addresses")
+                .list("ipam-opt", "map", "Options of the IPAM driver", _ -> {})
+                .boolTrue("ipv4", "IPv4 addresses")
                 .bool("ipv6", "IPv6 addresses")
                 .list("label", "Labels")
                 .list("opt", 'o', "map", "Options of the driver", _ -> {})
                 .text("scope", "Scope of the network")
-                .list("subnet", NONE, "strings", "Subnet: CIDR", _ -> {});
+                .list("subnet", "strings", "Subnet: CIDR", _ -> {});
     }
 
     private static int create(Invocation invocation) {
@@ -126,7 +105,7 @@ public final class NetworkCommands {
                 .setScope(flags.text("scope"));
         IpamFlags.of(flags).ifPresent(spec::setIpam);
         var request = CreateNetworkRequest.newBuilder().setSpec(spec).build();
-        var response = invocation.daemon().call(ControlCalls.createNetwork(), request);
+        var response = invocation.call(ControlCalls.createNetwork(), request);
         response.getWarningsList().forEach(invocation.console()::warn);
         invocation.print(response.getNetwork().getId());
         return 0;
@@ -142,45 +121,38 @@ public final class NetworkCommands {
 
     private static int list(Invocation invocation) {
         var request = ListNetworksRequest.newBuilder()
-                .addAllFilters(Filters.of(invocation.arguments().list("filter")))
+                .addAllFilters(invocation.filters())
                 .build();
+        var found = invocation.call(ControlCalls.listNetworks(), request).getNetworksList();
         List<Network> networks = NaturalOrder.sort(
-                invocation.daemon().call(ControlCalls.listNetworks(), request).getNetworksList(),
-                network -> network.getSpec().getAnnotations().getName());
-        boolean whole = invocation.is("no-trunc");
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
-            networks.forEach(network -> invocation.print(whole ? network.getId() : Words.shortId(network.getId())));
-            return 0;
-        }
-        LISTING.print(
-                invocation.console(),
-                ClientSettings.format(invocation, "networksFormat"),
-                networks.stream().map(network -> row(network, whole)).toList());
-        return 0;
+                found, network -> network.getSpec().getAnnotations().getName());
+        Function<Network, String> id =
+                network -> invocation.is("no-trunc") ? network.getId() : Words.shortId(network.getId());
+        return LISTING.list(invocation, "networksFormat", networks, id, network -> row(network, id.apply(network)));
     }
 
-    private static Row row(Network network, boolean whole) {
+    private static Row row(Network network, String id) {
         NetworkSpec spec = network.getSpec();
-        Map<String, String> labels = spec.getAnnotations().getLabelsMap();
-        var created = network.getMeta().getCreatedAt();
+
         return Row.of(
-                        "ID", whole ? network.getId() : Words.shortId(network.getId()),
-                        "Name", spec.getAnnotations().getName(),
+                        "ID",
+                        id,
+                        "Name",
+                        spec.getAnnotations().getName(),
                         "Driver",
-                                spec.getDriver().getName().isEmpty()
-                                        ? "overlay"
-                                        : spec.getDriver().getName(),
-                        "Scope", spec.getScope().isEmpty() ? "swarm" : spec.getScope(),
-                        "IPv4", "true",
-                        "IPv6", Boolean.toString(spec.getIpv6()),
-                        "Internal", Boolean.toString(spec.getInternal()),
-                        "Labels",
-                                new TreeMap<>(labels)
-                                        .entrySet().stream()
-                                                .map(label -> label.getKey() + "=" + label.getValue())
-                                                .collect(Collectors.joining(",")),
-                        "CreatedAt", RelativeTime.stamp(created))
-                .withLabels(labels);
+                        spec.getDriver().getName().isEmpty()
+                                ? "overlay"
+                                : spec.getDriver().getName(),
+                        "Scope",
+                        spec.getScope().isEmpty() ? "swarm" : spec.getScope(),
+                        "IPv4",
+                        "true",
+                        "IPv6",
+                        Boolean.toString(spec.getIpv6()),
+                        "Internal",
+                        Boolean.toString(spec.getInternal()))
+                .withLabelsField(spec.getAnnotations().getLabelsMap())
+                .with("CreatedAt", RelativeTime.stamp(network.getMeta().getCreatedAt()));
     }
 
     private static Flags inspectFlags() {
@@ -191,12 +163,8 @@ public final class NetworkCommands {
         String query = invocation.is("verbose") ? "?verbose=true" : "";
         return Inspection.print(
                 invocation,
-                invocation.text("format"),
                 "network",
-                invocation.arguments().rest(),
-                name -> invocation
-                        .daemon()
-                        .json("/networks/" + URLEncoder.encode(name, StandardCharsets.UTF_8) + query));
+                name -> Route.to("/networks/" + URLEncoder.encode(name, StandardCharsets.UTF_8) + query));
     }
 
     private static Flags removeFlags() {
@@ -204,13 +172,13 @@ public final class NetworkCommands {
     }
 
     private static int remove(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.run(invocation, name -> {
             try {
                 if (isIngress(invocation, name) && !confirmed(invocation)) {
                     return;
                 }
                 var request = RemoveNetworkRequest.newBuilder().setId(name).build();
-                invocation.daemon().call(ControlCalls.removeNetwork(), request);
+                invocation.call(ControlCalls.removeNetwork(), request);
             } catch (DaemonFailure failure) {
                 if (invocation.is("force") && failure.isNotFound()) {
                     return;
@@ -223,13 +191,12 @@ public final class NetworkCommands {
 
     private static boolean isIngress(Invocation invocation, String name) {
         var request = GetNetworkRequest.newBuilder().setId(name).build();
-        Network network =
-                invocation.daemon().call(ControlCalls.getNetwork(), request).getNetwork();
+        Network network = invocation.call(ControlCalls.getNetwork(), request).getNetwork();
         return network.getSpec().getIngress();
     }
 
     private static boolean confirmed(Invocation invocation) {
-        return dev.muster.cli.console.Question.ask(
+        return Question.ask(
                 invocation.console(),
                 "WARNING! This is the routing mesh's network: services that publish ports become unreachable.\n"
                         + "Are you sure you want to continue? [y/N] ");

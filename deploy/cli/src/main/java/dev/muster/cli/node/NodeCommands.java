@@ -1,5 +1,6 @@
 package dev.muster.cli.node;
 
+import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.GetClusterRequest;
@@ -12,7 +13,6 @@ import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
@@ -26,6 +26,7 @@ import dev.muster.cli.output.Words;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.task.TaskTable;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,56 +50,34 @@ public final class NodeCommands {
 
     private NodeCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "node",
-                "Manage nodes",
-                List.of(
-                        Command.of(
-                                        "demote",
-                                        "NODE [NODE...]",
-                                        "Demote managers to workers",
-                                        Flags::none,
-                                        RoleCommands::demote)
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                        "inspect",
-                                        "[OPTIONS] self|NODE [NODE...]",
-                                        "Show nodes in full",
-                                        NodeCommands::inspectFlags,
-                                        NodeCommands::inspect)
-                                .arguments(1, Command.ANY),
-                        Command.of("ls", "[OPTIONS]", "List nodes", NodeCommands::listFlags, NodeCommands::list)
-                                .alias("list"),
-                        Command.of(
-                                        "promote",
-                                        "NODE [NODE...]",
-                                        "Promote workers to managers",
-                                        Flags::none,
-                                        RoleCommands::promote)
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                        "ps",
-                                        "[OPTIONS] [NODE...]",
-                                        "List the tasks on nodes, on this one by default",
-                                        TaskTable::flags,
-                                        NodeCommands::tasks)
-                                .arguments(0, Command.ANY),
-                        Command.of(
-                                        "rm",
-                                        "[OPTIONS] NODE [NODE...]",
-                                        "Remove nodes from the cluster",
-                                        NodeCommands::removeFlags,
-                                        NodeCommands::remove)
-                                .alias("remove")
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                        "update",
-                                        "[OPTIONS] NODE",
-                                        "Change a node",
-                                        NodeCommands::updateFlags,
-                                        NodeCommands::update)
-                                .arguments(1, 1)));
+    public static List<Command> commands() {
+        return List.of(
+                Command.of("demote", "NODE [NODE...]", "Demote managers to workers", Flags::none, RoleCommands::demote),
+                Command.of(
+                        "inspect",
+                        "[OPTIONS] self|NODE [NODE...]",
+                        "Show nodes in full",
+                        Inspection::prettyFlags,
+                        NodeCommands::inspect),
+                Command.of("ls", "[OPTIONS]", "List nodes", NodeCommands::listFlags, NodeCommands::list)
+                        .alias("list"),
+                Command.of(
+                        "promote", "NODE [NODE...]", "Promote workers to managers", Flags::none, RoleCommands::promote),
+                Command.of(
+                        "ps",
+                        "[OPTIONS] [NODE...]",
+                        "List the tasks on nodes, on this one by default",
+                        TaskTable::flags,
+                        NodeCommands::tasks),
+                Command.of(
+                                "rm",
+                                "[OPTIONS] NODE [NODE...]",
+                                "Remove nodes from the cluster",
+                                NodeCommands::removeFlags,
+                                NodeCommands::remove)
+                        .alias("remove"),
+                Command.of(
+                        "update", "[OPTIONS] NODE", "Change a node", NodeCommands::updateFlags, NodeCommands::update));
     }
 
     private static Flags listFlags() {
@@ -107,12 +86,12 @@ public final class NodeCommands {
 
     private static int list(Invocation invocation) {
         var request = ListNodesRequest.newBuilder()
-                .addAllFilters(Filters.of(invocation.arguments().list("filter")))
+                .addAllFilters(invocation.filters())
                 .build();
         List<Node> nodes = NaturalOrder.sort(
-                invocation.daemon().call(ControlCalls.listNodes(), request).getNodesList(),
+                invocation.call(ControlCalls.listNodes(), request).getNodesList(),
                 node -> node.getDescription().getHostname());
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
+        if (Listing.isQuiet(invocation)) {
             nodes.forEach(node -> invocation.print(node.getId()));
             return 0;
         }
@@ -151,7 +130,6 @@ public final class NodeCommands {
 
     private static DesiredRoot root(Invocation invocation) {
         return DesiredRoot.of(invocation
-                .daemon()
                 .call(
                         ControlCalls.getCluster(),
                         GetClusterRequest.newBuilder().setWithoutTokens(true).build())
@@ -177,32 +155,18 @@ public final class NodeCommands {
                 .withLabels(node.getSpec().getAnnotations().getLabelsMap());
     }
 
-    private static Flags inspectFlags() {
-        return new Flags().formatWithShorthand().bool("pretty", "Print in a readable form");
-    }
-
     private static int inspect(Invocation invocation) {
-        if (!invocation.is("pretty")) {
-            return Inspection.print(
-                    invocation,
-                    invocation.text("format"),
-                    "node",
-                    invocation.arguments().rest(),
-                    name -> invocation
-                            .daemon()
-                            .json("/nodes/" + NodeNames.get(invocation, name).getId()));
+        if (invocation.is("pretty")) {
+            return Inspection.pretty(invocation, name -> NodePretty.render(NodeNames.get(invocation, name)));
         }
-        if (invocation.arguments().has("format")) {
-            throw invocation.failure("--format is incompatible with human friendly format");
-        }
-        return EachOf.run(invocation.arguments().rest(), name -> {
-            Node node = NodeNames.get(invocation, name);
-            invocation.console().out().print(NodePretty.render(node));
-        });
+        return Inspection.print(
+                invocation,
+                "node",
+                name -> Route.to("/nodes").part(NodeNames.get(invocation, name).getId()));
     }
 
     private static int tasks(Invocation invocation) {
-        List<String> names = invocation.arguments().rest();
+        List<String> names = invocation.operands();
         List<String> ids = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (String name : names.isEmpty() ? List.of("self") : names) {
@@ -213,8 +177,7 @@ public final class NodeCommands {
             }
         }
         if (!ids.isEmpty()) {
-            List<Filter> filters =
-                    new ArrayList<>(Filters.of(invocation.arguments().list("filter")));
+            List<Filter> filters = new ArrayList<>(invocation.filters());
             filters.add(Filters.filter("node", ids));
             TaskTable.print(invocation, TaskTable.fetch(invocation, filters));
         }
@@ -229,13 +192,12 @@ public final class NodeCommands {
     }
 
     private static int remove(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.echo(invocation, name -> {
             var request = RemoveNodeRequest.newBuilder()
                     .setId(name)
                     .setForce(invocation.is("force"))
                     .build();
-            invocation.daemon().call(ControlCalls.removeNode(), request);
-            invocation.print(name);
+            invocation.call(ControlCalls.removeNode(), request);
         });
     }
 
@@ -249,31 +211,18 @@ public final class NodeCommands {
 
     private static int update(Invocation invocation) {
         String name = invocation.arguments().first();
-        ReadModifyWrite.make(() -> invocation
-                .daemon()
-                .call(ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))));
+        ReadModifyWrite.make(
+                () -> invocation.call(ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))));
         invocation.print(name);
         return 0;
     }
 
     private static UpdateNodeRequest changed(Invocation invocation, Node node) {
         NodeSpec.Builder spec = node.getSpec().toBuilder();
-        invocation
-                .arguments()
-                .find("availability")
-                .ifPresent(word -> spec.setAvailability(
-                        switch (LetterCase.lower(word)) {
-                            case "active" -> dev.muster.api.Availability.AVAILABILITY_ACTIVE;
-                            case "pause" -> dev.muster.api.Availability.AVAILABILITY_PAUSE;
-                            case "drain" -> dev.muster.api.Availability.AVAILABILITY_DRAIN;
-                            default ->
-                                throw new CommandFailure("invalid availability \"" + word
-                                        + "\", only active, pause and drain are supported");
-                        }));
+        invocation.arguments().find("availability").ifPresent(word -> spec.setAvailability(availability(word)));
         invocation.arguments().find("role").ifPresent(word -> spec.setRole(RoleCommands.role(word)));
-        spec.getAnnotationsBuilder()
-                .putAllLabels(Pairs.map(invocation.arguments().list("label-add")));
-        for (String key : invocation.arguments().list("label-rm")) {
+        spec.getAnnotationsBuilder().putAllLabels(Pairs.map(invocation.list("label-add")));
+        for (String key : invocation.list("label-rm")) {
             if (!spec.getAnnotations().containsLabels(key)) {
                 throw new CommandFailure("key " + key + " doesn't exist in node's labels");
             }
@@ -284,5 +233,16 @@ public final class NodeCommands {
                 .setVersion(node.getMeta().getVersion())
                 .setSpec(spec)
                 .build();
+    }
+
+    private static Availability availability(String word) {
+        return switch (LetterCase.lower(word)) {
+            case "active" -> Availability.AVAILABILITY_ACTIVE;
+            case "pause" -> Availability.AVAILABILITY_PAUSE;
+            case "drain" -> Availability.AVAILABILITY_DRAIN;
+            default ->
+                throw new CommandFailure(
+                        "invalid availability \"" + word + "\", only active, pause and drain are supported");
+        };
     }
 }

@@ -9,6 +9,8 @@ import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Names of nodes as users give them: an id, an id prefix, a host name, or {@code self}. */
 public final class NodeNames {
@@ -23,19 +25,27 @@ public final class NodeNames {
             throw invocation.failure("node ID not found in /info: this node is not part of a swarm");
         }
         var request = GetNodeRequest.newBuilder().setId(reference).build();
-        return invocation.daemon().call(ControlCalls.getNode(), request).getNode();
+        return invocation.call(ControlCalls.getNode(), request).getNode();
     }
 
     public static NodeInfoResponse self(Invocation invocation) {
-        return invocation.daemon().call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
+        return invocation.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
     }
 
     /** The filter with ids instead of names. */
-    public static Filter resolve(Invocation invocation, Filter filter) {
+    private static Filter resolve(Invocation invocation, Filter filter) {
         return Filters.filter(
                 filter.getKey(),
                 filter.getValuesList().stream()
                         .map(name -> get(invocation, name).getId())
                         .toList());
+    }
+
+    /** The filters of a list of tasks: those of {@code --filter}, with ids for the names of nodes, and the services. */
+    public static List<Filter> taskFilters(Invocation invocation, List<String> serviceIds) {
+        List<Filter> filters = new ArrayList<>(invocation.filters());
+        filters.replaceAll(filter -> filter.getKey().equals("node") ? resolve(invocation, filter) : filter);
+        filters.add(Filters.filter("service", serviceIds));
+        return filters;
     }
 }

@@ -24,7 +24,7 @@ final class NodePretty {
         var description = node.getDescription();
         Outline out = new Outline().line("ID", node.getId());
         out.lineIf("Name", node.getSpec().getAnnotations().getName());
-        labels(out, "Labels", node.getSpec().getAnnotations().getLabelsMap());
+        out.labels("Labels", node.getSpec().getAnnotations().getLabelsMap());
         out.line("Hostname", description.getHostname());
         Timestamp joined = node.getMeta().getCreatedAt();
         out.line("Joined at", RelativeTime.stamp(joined));
@@ -54,7 +54,7 @@ final class NodePretty {
         out.lineIf("Encryption", description.getNetwork().getEncryption());
         out.lineIf("Silent Hosts", String.join(", ", description.getNetwork().getSilentHostsList()));
         out.line("Engine Version", description.getEngineVersion());
-        labels(out, "Engine Labels", description.getEngineLabelsMap());
+        out.labels("Engine Labels", description.getEngineLabelsMap());
         if (!description.getTrustRootPem().isEmpty()) {
             out.section("TLS Info")
                     .line("TrustRoot", "\n" + description.getTrustRootPem().strip());
@@ -66,15 +66,6 @@ final class NodePretty {
             out.end();
         }
         return out.toString();
-    }
-
-    private static void labels(Outline out, String title, Map<String, String> labels) {
-        if (labels.isEmpty()) {
-            return;
-        }
-        out.section(title);
-        new TreeMap<>(labels).forEach((key, value) -> out.plain("- " + key + "=" + value));
-        out.end();
     }
 
     private static void plugins(Outline out, Node node) {

@@ -15,7 +15,7 @@ final class RoleCommands {
     private RoleCommands() {}
 
     static int promote(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.run(invocation, name -> {
             Node before = change(invocation, name, NodeRole.ROLE_MANAGER);
             invocation.print(
                     before.getSpec().getRole() == NodeRole.ROLE_MANAGER
@@ -25,7 +25,7 @@ final class RoleCommands {
     }
 
     static int demote(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.run(invocation, name -> {
             Node before = change(invocation, name, NodeRole.ROLE_WORKER);
             invocation.print(
                     before.getSpec().getRole() == NodeRole.ROLE_WORKER
@@ -52,7 +52,7 @@ final class RoleCommands {
                         .setVersion(node.getMeta().getVersion())
                         .setSpec(node.getSpec().toBuilder().setRole(role))
                         .build();
-                invocation.daemon().call(ControlCalls.updateNode(), request);
+                invocation.call(ControlCalls.updateNode(), request);
             }
             return node;
         });

@@ -28,7 +28,6 @@ public final class SilentManagers {
     public static List<Node> known(Invocation invocation) {
         try {
             return among(invocation
-                    .daemon()
                     .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
                     .getNodesList());
         } catch (DaemonFailure | UnreachableFailure _) {
@@ -39,15 +38,10 @@ public final class SilentManagers {
     /** Prints the silent managers on standard error, with the commands that remove them. */
     public static void warn(Invocation invocation, List<Node> silent) {
         for (Node node : silent) {
-            invocation
-                    .console()
-                    .warn("WARNING: manager " + node.getDescription().getHostname() + " (" + node.getId()
-                            + ") does not answer, and still counts for the majority. If it is gone for good, remove"
-                            + " it:\n"
-                            + "    muster"
-                            + " node"
-                            + " demote"
-                            + " " + node.getId() + " && muster node rm " + node.getId());
+            String warning = "WARNING: manager " + node.getDescription().getHostname() + " (" + node.getId()
+                    + ") does not answer, and still counts for the majority. If it is gone for good, remove it:\n"
+                    + "    muster node demote " + node.getId() + " && muster node rm " + node.getId();
+            invocation.console().warn(warning);
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * {@code muster secret …} and {@code muster config …}, which differ only in whether they show the content:
- * {@link dev.muster.cli.object.SecretCommands}, {@link dev.muster.cli.object.ConfigCommands}. Depends on
+ * {@code muster secret …} and {@code muster config …}: {@link dev.muster.cli.object.PayloadCommands} has the commands
+ * of both, and makes its calls through a {@link dev.muster.cli.object.PayloadKind}. Depends on
  * {@code command}, {@code flag}, {@code output} and {@code transport}.
  */
 @NullMarked

@@ -4,9 +4,12 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.gotemplate.Template;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.cli.transport.Route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -20,18 +23,26 @@ public final class Inspection {
     /** The JSON of an object, and its kind: {@code service}, {@code container}. */
     public record Found(String kind, String json) {}
 
-    /**
-     * Prints what {@code find} gives for each name. Continues after a missing object, and fails at the end with all
-     * errors.
-     *
-     * @param find the JSON of one object
-     */
-    public static int print(
-            Invocation invocation, String format, String kind, List<String> names, Function<String, String> find) {
-        return print(invocation, format, names, name -> new Found(kind, find.apply(name)));
+    public static Flags prettyFlags() {
+        return new Flags().formatWithShorthand().bool("pretty", "Print in a readable form");
     }
 
-    /** The same for objects of several kinds. */
+    /** {@code --pretty}: prints the text that {@code render} gives for each operand. */
+    public static int pretty(Invocation invocation, Function<String, String> render) {
+        if (invocation.arguments().has("format")) {
+            throw invocation.failure("--format is incompatible with human friendly format");
+        }
+        return EachOf.run(invocation, name -> invocation.console().out().print(render.apply(name)));
+    }
+
+    /** Prints the answer of the route for each operand, in the format of {@code --format}. */
+    public static int print(Invocation invocation, String kind, Function<String, Route> route) {
+        Function<String, Found> find = name ->
+                new Found(kind, invocation.daemon().json(route.apply(name).toString()));
+        return print(invocation, invocation.text("format"), invocation.operands(), find);
+    }
+
+    /** Prints what {@code find} gives for each name. Continues after a missing object, and fails at the end with all errors. */
     public static int print(Invocation invocation, String format, List<String> names, Function<String, Found> find) {
         Template template = template(format);
         List<@Nullable Object> found = new ArrayList<>();

@@ -3,14 +3,17 @@ package dev.muster.cli.output;
 import dev.muster.api.LetterCase;
 import dev.muster.api.gotemplate.Fields;
 import dev.muster.api.gotemplate.Template;
+import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.json.Json;
+import dev.muster.cli.settings.ClientSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,20 +28,46 @@ public record Listing(Map<String, String> columns, Map<String, String> headers) 
 
     /** Creates a listing from alternating fields and headers. */
     public static Listing columns(String... fieldsAndHeaders) {
-        Map<String, String> columns = new LinkedHashMap<>();
-        for (int i = 0; i < fieldsAndHeaders.length; i += 2) {
-            columns.put(fieldsAndHeaders[i], fieldsAndHeaders[i + 1]);
-        }
-        return new Listing(columns, columns);
+        return new Listing(Map.of(), Map.of()).with(fieldsAndHeaders);
+    }
+
+    /** Further columns of the default table. */
+    public Listing with(String... fieldsAndHeaders) {
+        return new Listing(plus(columns, fieldsAndHeaders), plus(headers, fieldsAndHeaders));
     }
 
     /** Further fields and headers, for templates only. */
     public Listing also(String... fieldsAndHeaders) {
-        Map<String, String> all = new LinkedHashMap<>(headers);
+        return new Listing(columns, plus(headers, fieldsAndHeaders));
+    }
+
+    private static Map<String, String> plus(Map<String, String> known, String... fieldsAndHeaders) {
+        Map<String, String> all = new LinkedHashMap<>(known);
         for (int i = 0; i < fieldsAndHeaders.length; i += 2) {
             all.put(fieldsAndHeaders[i], fieldsAndHeaders[i + 1]);
         }
-        return new Listing(columns, all);
+        return all;
+    }
+
+    /** Whether a command prints only ids: {@code --format} wins over {@code --quiet}. */
+    public static boolean isQuiet(Invocation invocation) {
+        return invocation.is("quiet") && !invocation.arguments().has("format");
+    }
+
+    /**
+     * Prints the items as {@code --quiet} and {@code --format} say, and returns the exit code.
+     *
+     * @param setting the name of the default format in the user's settings; empty if this list has none
+     */
+    public <T> int list(
+            Invocation invocation, String setting, List<T> items, Function<T, String> id, Function<T, Row> row) {
+        if (isQuiet(invocation)) {
+            items.forEach(item -> invocation.print(id.apply(item)));
+        } else {
+            String format = setting.isEmpty() ? invocation.text("format") : ClientSettings.format(invocation, setting);
+            print(invocation.console(), format, items.stream().map(row).toList());
+        }
+        return 0;
     }
 
     /** An empty format is the default table. */

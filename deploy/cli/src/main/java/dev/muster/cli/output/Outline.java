@@ -1,6 +1,8 @@
 package dev.muster.cli.output;
 
 import dev.muster.api.ShownText;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Lines {@code Title:   text} for {@code --pretty}, indented by sections. */
 public final class Outline {
@@ -30,6 +32,15 @@ public final class Outline {
         text.append(" ".repeat(depth)).append(title).append(":\n");
         depth++;
         return this;
+    }
+
+    /** Adds a section with the labels, sorted by key, unless there are none. */
+    public void labels(String title, Map<String, String> labels) {
+        if (!labels.isEmpty()) {
+            section(title);
+            new TreeMap<>(labels).forEach((key, value) -> plain("- " + key + "=" + value));
+            end();
+        }
     }
 
     public Outline end() {

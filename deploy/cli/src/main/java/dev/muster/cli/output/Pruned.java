@@ -1,12 +1,29 @@
 package dev.muster.cli.output;
 
+import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Console;
+import dev.muster.cli.console.Question;
+import dev.muster.cli.flag.Filters;
+import dev.muster.cli.flag.Flags;
 import java.util.List;
 
-/** The output of the prune commands. */
+/** The flags, the question and the output of the prune commands. */
 public final class Pruned {
 
     private Pruned() {}
+
+    public static Flags flags(Flags before) {
+        String help = "Only objects that match label=KEY[=VALUE] or until=TIME";
+        return before.list("filter", "filter", help, Filters::check).bool("force", 'f', "Do not ask for confirmation");
+    }
+
+    /** Fails unless the user confirms, or has given {@code --force}. */
+    public static void confirm(Invocation invocation, String group, String removed) {
+        String question = "WARNING! This will remove" + removed + "\nAre you sure you want to continue? [y/N] ";
+        if (!invocation.is("force") && !Question.ask(invocation.console(), question)) {
+            throw invocation.failure(group + " prune has been cancelled");
+        }
+    }
 
     /** Prints the names under a heading such as {@code Deleted Volumes:}. Prints nothing if nothing was removed. */
     public static void print(Console console, String heading, List<String> names) {

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One object of a list: its fields as text, in order, and its labels for {@code .Label "key"}. */
@@ -30,6 +32,12 @@ public record Row(Map<String, Object> values, Map<String, String> labels) implem
 
     public Row withLabels(Map<String, String> more) {
         return new Row(values, more);
+    }
+
+    /** As {@link #withLabels}, and adds the field {@code Labels}, sorted by key. */
+    public Row withLabelsField(Map<String, String> more) {
+        var pairs = new TreeMap<>(more).entrySet().stream().map(label -> label.getKey() + "=" + label.getValue());
+        return with("Labels", pairs.collect(Collectors.joining(","))).withLabels(more);
     }
 
     String text(String field) {

@@ -64,7 +64,6 @@ public final class Progress {
 
     private Snapshot snapshot(String serviceId) {
         Service service = invocation
-                .daemon()
                 .call(
                         ControlCalls.getService(),
                         GetServiceRequest.newBuilder().setId(serviceId).build())
@@ -74,13 +73,11 @@ public final class Progress {
                 .addFilters(Filters.filter("_up-to-date", "true"))
                 .build();
         var nodes = ListNodesRequest.getDefaultInstance();
-        Set<String> active = invocation.daemon().call(ControlCalls.listNodes(), nodes).getNodesList().stream()
+        Set<String> active = invocation.call(ControlCalls.listNodes(), nodes).getNodesList().stream()
                 .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN)
                 .map(Node::getId)
                 .collect(Collectors.toSet());
         return new Snapshot(
-                service,
-                invocation.daemon().call(ControlCalls.listTasks(), tasks).getTasksList(),
-                active);
+                service, invocation.call(ControlCalls.listTasks(), tasks).getTasksList(), active);
     }
 }

@@ -36,7 +36,6 @@ public final class RotationProgress {
 
     private Cluster cluster() {
         return invocation
-                .daemon()
                 .call(
                         ControlCalls.getCluster(),
                         GetClusterRequest.newBuilder().setWithoutTokens(true).build())
@@ -45,7 +44,6 @@ public final class RotationProgress {
 
     private List<Node> nodes() {
         return invocation
-                .daemon()
                 .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
                 .getNodesList();
     }

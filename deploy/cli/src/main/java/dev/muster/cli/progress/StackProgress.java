@@ -111,10 +111,7 @@ public final class StackProgress {
             String id = waitedFor.get(i);
             var snapshot = new Snapshot(services.get(i), tasks.getOrDefault(id, List.of()), active);
             requireNonNull(progresses.get(id))
-                    .look(
-                            snapshot,
-                            invocation.console().nanos().getAsLong(),
-                            invocation.console().clock().instant());
+                    .look(snapshot, invocation.console().nanos().getAsLong(), invocation.now());
         }
         if (waitedFor.stream().anyMatch(id -> requireNonNull(progresses.get(id)).done())) {
             progresses.values().forEach(ServiceProgress::retry);
@@ -123,7 +120,7 @@ public final class StackProgress {
 
     private Service service(String id) {
         var request = GetServiceRequest.newBuilder().setId(id).build();
-        return invocation.daemon().call(ControlCalls.getService(), request).getService();
+        return invocation.call(ControlCalls.getService(), request).getService();
     }
 
     private Map<String, List<Task>> tasks(List<String> services) {
@@ -131,13 +128,13 @@ public final class StackProgress {
                 .addFilters(Filters.filter("service", services))
                 .addFilters(Filters.filter("_up-to-date", "true"))
                 .build();
-        return invocation.daemon().call(ControlCalls.listTasks(), request).getTasksList().stream()
+        return invocation.call(ControlCalls.listTasks(), request).getTasksList().stream()
                 .collect(Collectors.groupingBy(Task::getServiceId));
     }
 
     private Set<String> activeNodes() {
         var request = ListNodesRequest.getDefaultInstance();
-        return invocation.daemon().call(ControlCalls.listNodes(), request).getNodesList().stream()
+        return invocation.call(ControlCalls.listNodes(), request).getNodesList().stream()
                 .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN)
                 .map(Node::getId)
                 .collect(Collectors.toSet());

@@ -2,7 +2,7 @@ package dev.muster.cli.progress;
 
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.console.Console;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Bytes;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,15 +40,15 @@ public final class TransferProgress {
         }
     }
 
-    private static JsonObject parse(String line) throws IOException {
+    private static JsonValue parse(String line) throws IOException {
         try {
-            return JsonObject.parse(line);
+            return JsonValue.parse(line);
         } catch (IllegalArgumentException failure) {
             throw new IOException("a message that is " + failure.getMessage(), failure);
         }
     }
 
-    private void show(JsonObject message) {
+    private void show(JsonValue message) {
         String error = message.text("error");
         if (!error.isEmpty()) {
             throw new CommandFailure(error);
@@ -67,7 +67,7 @@ public final class TransferProgress {
             }
             return;
         }
-        JsonObject numbers = message.object("progressDetail");
+        JsonValue numbers = message.at("progressDetail");
         long total = numbers.number("total");
         if (total > 0 && !console.colours()) {
             return;

@@ -35,7 +35,7 @@ public final class LikelyService {
     private static List<String> names(Invocation invocation) {
         var request = ListServicesRequest.getDefaultInstance();
         try {
-            return invocation.daemon().call(ControlCalls.listServices(), request).getServicesList().stream()
+            return invocation.call(ControlCalls.listServices(), request).getServicesList().stream()
                     .map(service -> service.getSpec().getAnnotations().getName())
                     .toList();
         } catch (DaemonFailure | UnreachableFailure _) {

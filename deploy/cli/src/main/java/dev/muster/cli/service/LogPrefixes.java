@@ -60,7 +60,6 @@ final class LogPrefixes {
         if (!hosts.containsKey(nodeId)) {
             try {
                 invocation
-                        .daemon()
                         .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
                         .getNodesList()
                         .forEach(node ->

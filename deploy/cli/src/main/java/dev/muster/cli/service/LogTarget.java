@@ -46,7 +46,7 @@ record LogTarget(LogSelector selector, boolean tty) {
     private static Optional<LogTarget> task(Invocation invocation, String id) {
         try {
             var request = GetTaskRequest.newBuilder().setId(id).build();
-            var found = invocation.daemon().call(ControlCalls.getTask(), request);
+            var found = invocation.call(ControlCalls.getTask(), request);
             return Optional.of(new LogTarget(
                     LogSelector.newBuilder().addTaskIds(found.getTask().getId()).build(),
                     found.getRevision().getTask().getContainer().getTty()));

@@ -22,7 +22,7 @@ final class ServiceCreate {
             request.setRegistryAuth(
                     registryAuth(invocation, spec.getTask().getContainer().getImage()));
         }
-        var response = invocation.daemon().call(ControlCalls.createService(), request.build());
+        var response = invocation.call(ControlCalls.createService(), request.build());
         response.getWarningsList().forEach(invocation.console()::warn);
         String id = response.getService().getId();
         invocation.print(id);
@@ -34,7 +34,7 @@ final class ServiceCreate {
 
     /** Warns about {@code service create nginx --name web}: words after the image are arguments of the container. */
     private static void warnOfFlagsAfterTheImage(Invocation invocation) {
-        List<String> words = invocation.arguments().rest();
+        List<String> words = invocation.operands();
         if (words.size() < 2 || !words.get(1).startsWith("--")) {
             return;
         }

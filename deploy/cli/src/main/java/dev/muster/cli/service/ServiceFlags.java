@@ -12,21 +12,18 @@ import dev.muster.stack.grammar.ShellWords;
 /** The flags of {@code service create} and {@code service update}. */
 final class ServiceFlags {
 
-    private static final char NONE = 0;
-
     private ServiceFlags() {}
 
     static Flags create() {
         Flags flags = new Flags()
                 .section("Service")
                 .text("name", "Name of the service")
-                .text("mode", NONE, "string", "replicated", "replicated, global, replicated-job or global-job")
+                .text("mode", "string", "replicated", "replicated, global, replicated-job or global-job")
                 .list("label", 'l', "Labels of the service: KEY=VALUE")
                 .section("Placement")
                 .list("constraint", "Run only on matching nodes, such as node.labels.zone==a or node.role!=manager")
                 .list(
                         "placement-pref",
-                        NONE,
                         "pref",
                         "Spread tasks evenly over the values of a label: spread=node.labels.zone",
                         Pairs::spread)
@@ -38,22 +35,20 @@ final class ServiceFlags {
                 .list("sysctl", "Kernel parameters: KEY=VALUE")
                 .list(
                         "ulimit",
-                        NONE,
                         "ulimit",
                         "Limits of processes: NAME=SOFT[:HARD], such as nofile=1024:4096",
                         Pairs::ulimit)
-                .list("host", NONE, "list", "Entries of /etc/hosts: NAME:IP", Pairs::host)
-                .list("dns", NONE, "list", "DNS servers", Pairs::dns)
+                .list("host", "list", "Entries of /etc/hosts: NAME:IP", Pairs::host)
+                .list("dns", "list", "DNS servers", Pairs::dns)
                 .list("dns-option", "DNS options")
                 .list("dns-search", "DNS search domains")
                 .list(
                         "mount",
-                        NONE,
                         "mount",
                         "Volumes and directories: type=volume,source=data,target=/data",
                         MountOption::parse)
                 .section("Network and files")
-                .list("network", NONE, "network", "Networks to attach to", NetworkOption::parse)
+                .list("network", "network", "Networks to attach to", NetworkOption::parse)
                 .list(
                         "publish",
                         'p',
@@ -62,25 +57,21 @@ final class ServiceFlags {
                         PublishOption::parse)
                 .list(
                         "secret",
-                        NONE,
                         "secret",
                         "Secrets, as files in /run/secrets: NAME, or source=NAME,target=FILE",
                         FileOption::parse)
                 .list(
                         "config",
-                        NONE,
                         "config",
                         "Configs, as files: NAME, or source=NAME,target=/etc/app.conf",
                         FileOption::parse)
                 .list(
                         "generic-resource",
-                        NONE,
                         "list",
                         "Generic resources of the node: KIND=NUMBER, such as gpu=1",
                         Pairs::genericResource)
                 .checked(
                         "endpoint-mode",
-                        NONE,
                         "string",
                         "vip",
                         "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
@@ -91,7 +82,7 @@ final class ServiceFlags {
     static Flags update() {
         Flags flags = new Flags()
                 .section("Service")
-                .checked("args", NONE, "command", "", "Arguments of the command", ShellWords::split)
+                .checked("args", "command", "", "Arguments of the command", ShellWords::split)
                 .text("image", "Image of the containers")
                 .list("env-file", "Files with environment variables to add, one per line")
                 .bool("force", "Replace the tasks even if nothing else changes")
@@ -113,14 +104,13 @@ final class ServiceFlags {
         addAndRemove(flags, "secret", "secret", "secrets", FileOption::parse);
         addAndRemove(flags, "config", "config", "configs", FileOption::parse);
         addAndRemove(flags, "generic-resource", "list", "generic resources", Pairs::genericResource);
-        flags.list("placement-pref-add", NONE, "pref", "Add placement preferences", Pairs::spread)
-                .list("placement-pref-rm", NONE, "pref", "Remove placement preferences", Pairs::spread)
-                .list("publish-add", NONE, "port", "Add published ports", PublishOption::parse)
-                .list("publish-rm", NONE, "port", "Remove published ports by their target ports", PublishOption::parse)
+        flags.list("placement-pref-add", "pref", "Add placement preferences", Pairs::spread)
+                .list("placement-pref-rm", "pref", "Remove placement preferences", Pairs::spread)
+                .list("publish-add", "port", "Add published ports", PublishOption::parse)
+                .list("publish-rm", "port", "Remove published ports by their target ports", PublishOption::parse)
                 .section("Network")
                 .checked(
                         "endpoint-mode",
-                        NONE,
                         "string",
                         "",
                         "How the service's name is resolved: vip (one virtual address) or dnsrr (all tasks)",
@@ -129,7 +119,7 @@ final class ServiceFlags {
     }
 
     private static void addAndRemove(Flags flags, String name, String word, String what, Flag.Check check) {
-        flags.list(name + "-add", NONE, word, "Add or update " + what, check);
+        flags.list(name + "-add", word, "Add or update " + what, check);
         flags.list(name + "-rm", "Remove " + what);
     }
 
@@ -149,7 +139,7 @@ final class ServiceFlags {
                 .text("workdir", 'w', "Working directory in the container")
                 .text("user", 'u', "User or UID[:GROUP]")
                 .text("hostname", "Host name of the containers")
-                .checked("entrypoint", NONE, "command", "", "Replaces the image's entrypoint", ShellWords::split)
+                .checked("entrypoint", "command", "", "Replaces the image's entrypoint", ShellWords::split)
                 .bool("init", "Run an init process in each container: it forwards signals and removes ended processes")
                 .bool("tty", 't', "Allocate a terminal")
                 .bool("read-only", "Mount the container's root file system read only")
@@ -164,7 +154,6 @@ final class ServiceFlags {
                         "How readily the host kills the container when memory is short (-1000 to 1000)")
                 .checked(
                         "credential-spec",
-                        NONE,
                         "credential-spec",
                         "",
                         "Credentials of a managed service account",

@@ -25,12 +25,11 @@ final class ServiceHistory {
 
     static Command command() {
         return Command.of(
-                        "history",
-                        "[OPTIONS] SERVICE",
-                        "Show the revisions of a service, and what each of them changed",
-                        ServiceHistory::flags,
-                        ServiceHistory::run)
-                .arguments(1, 1);
+                "history",
+                "[OPTIONS] SERVICE",
+                "Show the revisions of a service, and what each of them changed",
+                ServiceHistory::flags,
+                ServiceHistory::run);
     }
 
     private static Flags flags() {
@@ -43,9 +42,8 @@ final class ServiceHistory {
                 .setId(service.getId())
                 .setShowValues(invocation.is("show-values"))
                 .build();
-        var versions =
-                invocation.daemon().call(ControlCalls.serviceHistory(), request).getVersionsList();
-        Instant now = invocation.console().clock().instant();
+        var versions = invocation.call(ControlCalls.serviceHistory(), request).getVersionsList();
+        Instant now = invocation.now();
         if (invocation.arguments().has("format")) {
             LISTING.print(
                     invocation.console(),

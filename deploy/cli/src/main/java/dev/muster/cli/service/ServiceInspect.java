@@ -1,7 +1,6 @@
 package dev.muster.cli.service;
 
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.settings.ClientSettings;
 import dev.muster.cli.transport.DaemonFailure;
@@ -13,26 +12,18 @@ final class ServiceInspect {
 
     private ServiceInspect() {}
 
-    static Flags flags() {
-        return new Flags().formatWithShorthand().bool("pretty", "Print in a readable form");
-    }
-
     static int run(Invocation invocation) {
         if (invocation.is("pretty")) {
-            if (invocation.arguments().has("format")) {
-                throw invocation.failure("--format is incompatible with human friendly format");
-            }
-            return dev.muster.cli.command.EachOf.run(invocation.arguments().rest(), name -> {
-                var service = ServiceCommands.named(invocation, name);
-                invocation.console().out().print(new ServicePretty(invocation, service).render());
-            });
+            return Inspection.pretty(
+                    invocation,
+                    name -> new ServicePretty(invocation, ServiceCommands.named(invocation, name)).render());
         }
+        String format = ClientSettings.format(invocation, "serviceInspectFormat");
         return Inspection.print(
                 invocation,
-                ClientSettings.format(invocation, "serviceInspectFormat"),
-                "service",
-                invocation.arguments().rest(),
-                name -> json(invocation, name));
+                format,
+                invocation.operands(),
+                name -> new Inspection.Found("service", json(invocation, name)));
     }
 
     private static String json(Invocation invocation, String name) {

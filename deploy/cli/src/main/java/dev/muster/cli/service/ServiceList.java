@@ -8,7 +8,6 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
@@ -30,20 +29,20 @@ public final class ServiceList {
     }
 
     static int run(Invocation invocation) {
-        print(invocation, fetch(invocation, Filters.of(invocation.arguments().list("filter"))));
+        print(invocation, fetch(invocation, invocation.filters()));
         return 0;
     }
 
     public static ListServicesResponse fetch(Invocation invocation, List<Filter> filters) {
         var request = ListServicesRequest.newBuilder().addAllFilters(filters).build();
-        return invocation.daemon().call(ControlCalls.listServices(), request);
+        return invocation.call(ControlCalls.listServices(), request);
     }
 
     public static void print(Invocation invocation, ListServicesResponse found) {
         List<Service> services = NaturalOrder.sort(
                 found.getServicesList(),
                 service -> service.getSpec().getAnnotations().getName());
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
+        if (Listing.isQuiet(invocation)) {
             services.forEach(service -> invocation.print(Words.shortId(service.getId())));
             return;
         }

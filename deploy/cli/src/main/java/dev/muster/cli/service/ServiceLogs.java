@@ -103,7 +103,7 @@ final class ServiceLogs {
 
     private Timestamp time(String flag, String text) {
         try {
-            return Timestamps.of(Moment.parse(text, invocation.console().clock().instant()));
+            return Timestamps.of(Moment.parse(text, invocation.now()));
         } catch (SyntaxFailure e) {
             throw new CommandFailure("invalid value for \"" + flag + "\": " + e.getMessage());
         }

@@ -42,7 +42,7 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
                 .addFilters(Filter.newBuilder().setKey("service").addAllValues(ids))
                 .build();
         try {
-            return new ServiceMarks(invocation.daemon().call(ControlCalls.listTasks(), request).getTasksList().stream()
+            return new ServiceMarks(invocation.call(ControlCalls.listTasks(), request).getTasksList().stream()
                     .collect(Collectors.groupingBy(Task::getServiceId)));
         } catch (DaemonFailure failure) {
             if (!failure.isNotFound()) {

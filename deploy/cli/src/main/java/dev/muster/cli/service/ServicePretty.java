@@ -90,7 +90,7 @@ final class ServicePretty {
             return;
         }
         UpdateStatus status = service.getUpdateStatus();
-        Instant now = invocation.console().clock().instant();
+        Instant now = invocation.now();
         out.section("UpdateStatus")
                 .line("State", LetterCase.lower(status.getState().name()));
         out.lineIf("Started", RelativeTime.ago(status.getStartedAt(), now));
@@ -229,7 +229,6 @@ final class ServicePretty {
     private Map<String, String> networkNames() {
         Map<String, String> names = new HashMap<>();
         for (Network network : invocation
-                .daemon()
                 .call(ControlCalls.listNetworks(), ListNetworksRequest.getDefaultInstance())
                 .getNetworksList()) {
             names.put(network.getId(), network.getSpec().getAnnotations().getName());

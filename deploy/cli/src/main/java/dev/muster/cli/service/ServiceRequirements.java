@@ -16,7 +16,6 @@ import java.util.List;
 /** The requirements of a service besides its own container: other services, and parts of its host. */
 final class ServiceRequirements {
 
-    private static final char NONE = 0;
     private static final String DEPENDENCY =
             "NAME, NAME:healthy or NAME:completed; with \",restart\", new tasks when that one"
                     + " gets new ones; with \",optional\", only if it exists; with \",unless-failed\", only while it has not failed";
@@ -26,11 +25,10 @@ final class ServiceRequirements {
 
     static Flags create(Flags flags) {
         return privileged(flags)
-                .list("device", NONE, "device", "Devices of the host: " + DEVICE, ServiceRequirements::device)
+                .list("device", "device", "Devices of the host: " + DEVICE, ServiceRequirements::device)
                 .section("Service")
                 .list(
                         "depends-on",
-                        NONE,
                         "service",
                         "Services that must run before tasks start: " + DEPENDENCY,
                         DependencyOption::parse);
@@ -38,15 +36,10 @@ final class ServiceRequirements {
 
     static Flags update(Flags flags) {
         return privileged(flags)
-                .list("device-add", NONE, "device", "Add devices of the host: " + DEVICE, ServiceRequirements::device)
+                .list("device-add", "device", "Add devices of the host: " + DEVICE, ServiceRequirements::device)
                 .list("device-rm", "Remove devices by their paths on the host")
                 .section("Service")
-                .list(
-                        "depends-on-add",
-                        NONE,
-                        "service",
-                        "Add services to wait for: " + DEPENDENCY,
-                        DependencyOption::parse)
+                .list("depends-on-add", "service", "Add services to wait for: " + DEPENDENCY, DependencyOption::parse)
                 .list("depends-on-rm", "Remove services to wait for");
     }
 

@@ -27,7 +27,7 @@ final class ServiceScale {
     }
 
     static int run(Invocation invocation) {
-        for (String argument : invocation.arguments().rest()) {
+        for (String argument : invocation.operands()) {
             int equals = argument.indexOf('=');
             if (equals < 1 || equals == argument.length() - 1) {
                 throw new CommandFailure("invalid scale specifier '" + argument + "'.\nSee '" + invocation.path()
@@ -36,7 +36,7 @@ final class ServiceScale {
         }
         List<String> problems = new ArrayList<>();
         Map<String, String> scaled = new LinkedHashMap<>();
-        for (String argument : invocation.arguments().rest()) {
+        for (String argument : invocation.operands()) {
             String name = argument.substring(0, argument.indexOf('='));
             String value = argument.substring(argument.indexOf('=') + 1);
             try {
@@ -86,7 +86,7 @@ final class ServiceScale {
                 .setVersion(service.getMeta().getVersion())
                 .setSpec(spec)
                 .build();
-        var response = invocation.daemon().call(ControlCalls.updateService(), request);
+        var response = invocation.call(ControlCalls.updateService(), request);
         response.getWarningsList().forEach(invocation.console()::warn);
         return service.getId();
     }

@@ -1,11 +1,8 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.Filter;
-import dev.muster.api.ListTasksResponse;
 import dev.muster.api.Service;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
 import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.task.TaskTable;
 import dev.muster.cli.transport.DaemonFailure;
@@ -20,7 +17,7 @@ final class ServiceTasks {
     static int run(Invocation invocation) {
         List<String> ids = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        for (String name : invocation.arguments().rest()) {
+        for (String name : invocation.operands()) {
             try {
                 Service service = ServiceCommands.get(invocation, name);
                 ids.add(service.getId());
@@ -32,13 +29,7 @@ final class ServiceTasks {
             }
         }
         if (!ids.isEmpty()) {
-            List<Filter> filters = new ArrayList<>();
-            for (Filter filter : Filters.of(invocation.arguments().list("filter"))) {
-                filters.add(filter.getKey().equals("node") ? NodeNames.resolve(invocation, filter) : filter);
-            }
-            filters.add(Filters.filter("service", ids));
-            ListTasksResponse found = TaskTable.fetch(invocation, filters);
-            TaskTable.print(invocation, found);
+            TaskTable.print(invocation, TaskTable.fetch(invocation, NodeNames.taskFilters(invocation, ids)));
         }
         if (!problems.isEmpty()) {
             throw new CommandFailure(String.join("\n", problems));

@@ -54,11 +54,9 @@ final class ServiceUpdateCommand {
     static int pause(Invocation invocation) {
         String name = invocation.arguments().first();
         String id = ServiceCommands.named(invocation, name).getId();
-        invocation
-                .daemon()
-                .call(
-                        ControlCalls.pauseUpdate(),
-                        PauseUpdateRequest.newBuilder().setId(id).build());
+        invocation.call(
+                ControlCalls.pauseUpdate(),
+                PauseUpdateRequest.newBuilder().setId(id).build());
         invocation.print(name);
         return 0;
     }
@@ -98,7 +96,7 @@ final class ServiceUpdateCommand {
 
     /** Sends the update, and returns the service's id. */
     private static String send(Invocation invocation, UpdateServiceRequest request) {
-        var response = invocation.daemon().call(ControlCalls.updateService(), request);
+        var response = invocation.call(ControlCalls.updateService(), request);
         response.getWarningsList().forEach(invocation.console()::warn);
         return request.getId();
     }
@@ -113,10 +111,6 @@ final class ServiceUpdateCommand {
 
     private static String networkId(Invocation invocation, String name) {
         var request = GetNetworkRequest.newBuilder().setId(name).build();
-        return invocation
-                .daemon()
-                .call(ControlCalls.getNetwork(), request)
-                .getNetwork()
-                .getId();
+        return invocation.call(ControlCalls.getNetwork(), request).getNetwork().getId();
     }
 }

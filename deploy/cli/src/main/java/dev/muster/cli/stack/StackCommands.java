@@ -1,7 +1,6 @@
 package dev.muster.cli.stack;
 
 import dev.muster.api.ControlCalls;
-import dev.muster.api.Filter;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Service;
@@ -9,7 +8,6 @@ import dev.muster.api.StackAction;
 import dev.muster.api.TaskStates;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
@@ -41,58 +39,46 @@ public final class StackCommands {
 
     private StackCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "stack",
-                "Manage stacks",
-                List.of(
-                        Command.of(
-                                "config",
-                                "[OPTIONS]",
-                                "Check stack files and print the result of merging them",
-                                StackCommands::configFlags,
-                                StackCommands::config),
-                        Command.of(
-                                        "deploy",
-                                        "[OPTIONS] STACK",
-                                        "Deploy or update a stack",
-                                        StackDeploy::flags,
-                                        StackDeploy::run)
-                                .alias("up")
-                                .arguments(1, 1)
-                                .exits(StackDeploy.EXIT_CODES),
-                        Command.of(
-                                        "diff",
-                                        "[OPTIONS] STACK",
-                                        "Show what a deploy would change, and which tasks would restart",
-                                        StackDiff::flags,
-                                        StackDiff::run)
-                                .arguments(1, 1)
-                                .exits(StackDiff.EXIT_CODES),
-                        Command.of("ls", "[OPTIONS]", "List stacks", () -> new Flags().format(), StackCommands::list)
-                                .alias("list"),
-                        Command.of(
-                                        "ps",
-                                        "[OPTIONS] STACK",
-                                        "List the tasks of a stack",
-                                        TaskTable::flags,
-                                        StackCommands::tasks)
-                                .arguments(1, 1),
-                        Command.of(
-                                        "rm",
-                                        "[OPTIONS] STACK [STACK...]",
-                                        "Remove stacks",
-                                        StackCommands::removeFlags,
-                                        StackCommands::remove)
-                                .alias("remove", "down")
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                        "services",
-                                        "[OPTIONS] STACK",
-                                        "List the services of a stack",
-                                        ServiceList::flags,
-                                        StackCommands::services)
-                                .arguments(1, 1)));
+    public static List<Command> commands() {
+        return List.of(
+                Command.of(
+                        "config",
+                        "[OPTIONS]",
+                        "Check stack files and print the result of merging them",
+                        StackCommands::configFlags,
+                        StackCommands::config),
+                Command.of(
+                                "deploy",
+                                "[OPTIONS] STACK",
+                                "Deploy or update a stack",
+                                StackDeploy::flags,
+                                StackDeploy::run)
+                        .alias("up")
+                        .exits(StackDeploy.EXIT_CODES),
+                Command.of(
+                                "diff",
+                                "[OPTIONS] STACK",
+                                "Show what a deploy would change, and which tasks would restart",
+                                StackDiff::flags,
+                                StackDiff::run)
+                        .exits(StackDiff.EXIT_CODES),
+                Command.of("ls", "[OPTIONS]", "List stacks", () -> new Flags().format(), StackCommands::list)
+                        .alias("list"),
+                Command.of(
+                        "ps", "[OPTIONS] STACK", "List the tasks of a stack", TaskTable::flags, StackCommands::tasks),
+                Command.of(
+                                "rm",
+                                "[OPTIONS] STACK [STACK...]",
+                                "Remove stacks",
+                                StackCommands::removeFlags,
+                                StackCommands::remove)
+                        .alias("remove", "down"),
+                Command.of(
+                        "services",
+                        "[OPTIONS] STACK",
+                        "List the services of a stack",
+                        ServiceList::flags,
+                        StackCommands::services));
     }
 
     private static Flags configFlags() {
@@ -133,9 +119,15 @@ public final class StackCommands {
         return ServiceList.fetch(invocation, Filters.of(all));
     }
 
+    private static List<String> serviceIds(Invocation invocation, String stack) {
+        return servicesOf(invocation, stack, List.of()).getServicesList().stream()
+                .map(Service::getId)
+                .toList();
+    }
+
     private static int services(Invocation invocation) {
         String stack = invocation.arguments().first();
-        var found = servicesOf(invocation, stack, invocation.arguments().list("filter"));
+        var found = servicesOf(invocation, stack, invocation.list("filter"));
         if (found.getServicesCount() == 0) {
             invocation.console().warn("Nothing found in stack: " + stack);
             return 0;
@@ -146,18 +138,11 @@ public final class StackCommands {
 
     private static int tasks(Invocation invocation) {
         String stack = invocation.arguments().first();
-        List<String> ids = servicesOf(invocation, stack, List.of()).getServicesList().stream()
-                .map(Service::getId)
-                .toList();
+        List<String> ids = serviceIds(invocation, stack);
         if (ids.isEmpty()) {
             throw new CommandFailure("nothing found in stack: " + stack);
         }
-        List<Filter> filters = new ArrayList<>();
-        for (Filter filter : Filters.of(invocation.arguments().list("filter"))) {
-            filters.add(filter.getKey().equals("node") ? NodeNames.resolve(invocation, filter) : filter);
-        }
-        filters.add(Filters.filter("service", ids));
-        var found = TaskTable.fetch(invocation, filters);
+        var found = TaskTable.fetch(invocation, NodeNames.taskFilters(invocation, ids));
         if (found.getTasksCount() == 0) {
             throw new CommandFailure("nothing found in stack: " + stack);
         }
@@ -171,12 +156,8 @@ public final class StackCommands {
 
     private static int remove(Invocation invocation) {
         List<String> failed = new ArrayList<>();
-        for (String stack : invocation.arguments().rest()) {
-            List<String> services = invocation.is("detach")
-                    ? List.of()
-                    : servicesOf(invocation, stack, List.of()).getServicesList().stream()
-                            .map(Service::getId)
-                            .toList();
+        for (String stack : invocation.operands()) {
+            List<String> services = invocation.is("detach") ? List.of() : serviceIds(invocation, stack);
             try {
                 remove(invocation, StackDeploy.checkedName(stack));
                 awaitEnd(invocation, services);
@@ -193,7 +174,7 @@ public final class StackCommands {
 
     private static void remove(Invocation invocation, String stack) {
         var request = RemoveStackRequest.newBuilder().setNamespace(stack).build();
-        var response = invocation.daemon().call(ControlCalls.removeStack(), request);
+        var response = invocation.call(ControlCalls.removeStack(), request);
         if (response.getActionsCount() == 0) {
             invocation.console().warn("Nothing found in stack: " + stack);
         }

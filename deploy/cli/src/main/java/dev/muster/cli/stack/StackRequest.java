@@ -37,14 +37,11 @@ import java.util.stream.Collectors;
  */
 record StackRequest(ApplyStackRequest request, Places places) {
 
-    private static final char NONE = 0;
-
     static Flags flags() {
         return StackSources.flags()
                 .bool("prune", "Remove the stack's objects that the files no longer name, except volumes")
                 .text(
                         "resolve-image",
-                        NONE,
                         "string",
                         "always",
                         "When to ask registries for digests: always, changed or never")
@@ -83,7 +80,7 @@ record StackRequest(ApplyStackRequest request, Places places) {
                 : StackCommands.servicesOf(invocation, request.getStack().getNamespace(), List.of())
                         .getServicesList();
         try {
-            ApplyStackResponse response = invocation.daemon().call(ControlCalls.applyStack(), request);
+            ApplyStackResponse response = invocation.call(ControlCalls.applyStack(), request);
             return response.toBuilder()
                     .addAllWarnings(leftovers(before, response))
                     .build();

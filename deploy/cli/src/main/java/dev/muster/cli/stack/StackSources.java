@@ -28,16 +28,14 @@ final class StackSources {
     private static final String STANDARD_INPUT = "-";
     private static final int MAX_BYTES = 5 << 20;
 
-    private static final char NONE = 0;
-
     private StackSources() {}
 
     /** The flags of all commands that read stack files. */
     static Flags flags() {
         return new Flags()
                 .list("compose-file", 'c', "strings", "Stack file, or - for standard input", _ -> {})
-                .list("env-file", NONE, "strings", "File with variables for the stack files, instead of .env", _ -> {})
-                .list("profile", NONE, "strings", "Also include the services of this profile (* for all)", _ -> {})
+                .list("env-file", "strings", "File with variables for the stack files, instead of .env", _ -> {})
+                .list("profile", "strings", "Also include the services of this profile (* for all)", _ -> {})
                 .bool("strict-swarm", "Read the files exactly as docker stack deploy does");
     }
 

@@ -8,14 +8,11 @@ import dev.muster.cli.value.ExternalCaOption;
 /** {@code --external-ca}, the same for {@code swarm init}, {@code swarm update} and {@code swarm ca}. */
 final class ExternalCaFlag {
 
-    private static final char NONE = 0;
-
     private ExternalCaFlag() {}
 
     static Flags addTo(Flags flags) {
         return flags.list(
                 "external-ca",
-                NONE,
                 "external-ca",
                 "External certificate authorities: protocol=cfssl,url=URL[,cacert=FILE]",
                 ExternalCaOption::parse);

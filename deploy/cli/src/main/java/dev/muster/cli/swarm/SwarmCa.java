@@ -16,8 +16,6 @@ import java.util.List;
 /** {@code swarm ca}: shows the root certificate, and moves the cluster to another one. */
 final class SwarmCa {
 
-    private static final char NONE = 0;
-
     /** The flags that need --rotate, in the order in which errors are reported. */
     private static final List<String> ROTATION_FLAGS =
             List.of("ca-cert", "ca-key", "cert-expiry", "external-ca", "detach", "quiet");
@@ -26,8 +24,8 @@ final class SwarmCa {
 
     static Flags flags() {
         return ExternalCaFlag.addTo(new Flags()
-                .text("ca-cert", NONE, "pem-file", "", "File with the new root certificate (PEM)")
-                .text("ca-key", NONE, "pem-file", "", "File with the key of the new root certificate (PEM)")
+                .text("ca-cert", "pem-file", "", "File with the new root certificate (PEM)")
+                .text("ca-key", "pem-file", "", "File with the key of the new root certificate (PEM)")
                 .duration("cert-expiry", "2160h0m0s", "How long the nodes' certificates are valid")
                 .bool("detach", 'd', "Return immediately: do not wait for the end of the rotation")
                 .quiet("Show no progress")
@@ -86,7 +84,7 @@ final class SwarmCa {
                 .setVersion(cluster.getMeta().getVersion())
                 .setSpec(spec)
                 .build();
-        return invocation.daemon().call(ControlCalls.updateCluster(), request);
+        return invocation.call(ControlCalls.updateCluster(), request);
     }
 
     private static void show(Invocation invocation) {

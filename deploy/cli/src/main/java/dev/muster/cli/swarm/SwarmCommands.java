@@ -14,7 +14,6 @@ import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
@@ -26,81 +25,53 @@ import java.util.List;
 /** The commands of {@code muster swarm}. */
 public final class SwarmCommands {
 
-    private static final char NONE = 0;
-
     private SwarmCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "swarm",
-                "Manage the cluster",
-                List.of(
-                        Command.of(
-                                "ca",
-                                "[OPTIONS]",
-                                "Show and rotate the root certificate",
-                                SwarmCa::flags,
-                                SwarmCa::run),
-                        Command.of(
-                                        "backup",
-                                        "[OPTIONS] FILE|-",
-                                        "Write the state of the whole cluster to a file",
-                                        SwarmBackup::backupFlags,
-                                        SwarmBackup::backup)
-                                .arguments(1, 1),
-                        Command.of("init", "[OPTIONS]", "Start a cluster", SwarmInit::flags, SwarmInit::run),
-                        Command.of(
-                                        "join",
-                                        "[OPTIONS] HOST:PORT",
-                                        "Join a cluster",
-                                        SwarmCommands::joinFlags,
-                                        SwarmCommands::join)
-                                .arguments(1, 1),
-                        Command.of(
-                                        "join-token",
-                                        "[OPTIONS] (worker|manager)",
-                                        "Show and rotate join tokens",
-                                        SwarmCommands::tokenFlags,
-                                        SwarmCommands::joinToken)
-                                .arguments(1, 1),
-                        Command.of(
-                                "leave",
-                                "[OPTIONS]",
-                                "Leave the cluster",
-                                SwarmCommands::leaveFlags,
-                                SwarmCommands::leave),
-                        Command.of(
-                                        "restore",
-                                        "[OPTIONS] FILE|-",
-                                        "Restore a cluster from a backup on this node",
-                                        SwarmRestore::flags,
-                                        SwarmRestore::run)
-                                .arguments(1, 1),
-                        Command.of("unlock", "", "Unlock this manager", Flags::none, SwarmLock::unlock),
-                        Command.of(
-                                "unlock-key",
-                                "[OPTIONS]",
-                                "Show and rotate the unlock key",
-                                SwarmLock::keyFlags,
-                                SwarmLock::key),
-                        Command.of(
-                                "update",
-                                "[OPTIONS]",
-                                "Change the cluster's settings",
-                                SwarmUpdate::flags,
-                                SwarmUpdate::run)));
+    public static List<Command> commands() {
+        return List.of(
+                Command.of("ca", "[OPTIONS]", "Show and rotate the root certificate", SwarmCa::flags, SwarmCa::run),
+                Command.of(
+                        "backup",
+                        "[OPTIONS] FILE|-",
+                        "Write the state of the whole cluster to a file",
+                        SwarmBackup::backupFlags,
+                        SwarmBackup::backup),
+                Command.of("init", "[OPTIONS]", "Start a cluster", SwarmInit::flags, SwarmInit::run),
+                Command.of(
+                        "join", "[OPTIONS] HOST:PORT", "Join a cluster", SwarmCommands::joinFlags, SwarmCommands::join),
+                Command.of(
+                        "join-token",
+                        "[OPTIONS] (worker|manager)",
+                        "Show and rotate join tokens",
+                        SwarmCommands::tokenFlags,
+                        SwarmCommands::joinToken),
+                Command.of("leave", "[OPTIONS]", "Leave the cluster", SwarmCommands::leaveFlags, SwarmCommands::leave),
+                Command.of(
+                        "restore",
+                        "[OPTIONS] FILE|-",
+                        "Restore a cluster from a backup on this node",
+                        SwarmRestore::flags,
+                        SwarmRestore::run),
+                Command.of("unlock", "", "Unlock this manager", Flags::none, SwarmLock::unlock),
+                Command.of(
+                        "unlock-key",
+                        "[OPTIONS]",
+                        "Show and rotate the unlock key",
+                        SwarmLock::keyFlags,
+                        SwarmLock::key),
+                Command.of(
+                        "update", "[OPTIONS]", "Change the cluster's settings", SwarmUpdate::flags, SwarmUpdate::run));
     }
 
     private static Flags joinFlags() {
         return new Flags()
                 .text("advertise-addr", "Address for other nodes: IP or interface, :PORT")
-                .text("availability", NONE, "string", "active", "active, pause or drain")
+                .text("availability", "string", "active", "active, pause or drain")
                 .text("data-path-addr", "Address for the containers' traffic: IP or interface")
-                .text("listen-addr", NONE, "node-addr", "0.0.0.0:2377", "Address to listen on")
+                .text("listen-addr", "node-addr", "0.0.0.0:2377", "Address to listen on")
                 .text("token", "Join token of the cluster; -: read it from standard input")
                 .text(
                         "token-file",
-                        NONE,
                         "file",
                         "",
                         "File with the token: other users cannot see it in the list of processes");
@@ -126,7 +97,7 @@ public final class SwarmCommands {
                 .setToken(JoinTokenOption.read(invocation))
                 .setAvailability(availability(invocation.text("availability")))
                 .build();
-        JoinResponse response = invocation.daemon().call(NodeCalls.join(), request);
+        JoinResponse response = invocation.call(NodeCalls.join(), request);
         String role = response.getRole() == NodeRole.ROLE_MANAGER ? "manager" : "worker";
         invocation.print("This node joined a swarm as a " + role + ".");
         if (response.getRole() == NodeRole.ROLE_MANAGER) {
@@ -141,7 +112,7 @@ public final class SwarmCommands {
 
     private static int leave(Invocation invocation) {
         var request = LeaveRequest.newBuilder().setForce(invocation.is("force")).build();
-        invocation.daemon().call(NodeCalls.leave(), request);
+        invocation.call(NodeCalls.leave(), request);
         invocation.print("Node left the swarm.");
         return 0;
     }
@@ -177,11 +148,11 @@ public final class SwarmCommands {
                 .setRotateWorkerToken(worker)
                 .setRotateManagerToken(!worker)
                 .build();
-        return invocation.daemon().call(ControlCalls.updateCluster(), request);
+        return invocation.call(ControlCalls.updateCluster(), request);
     }
 
     static String token(Invocation invocation, boolean worker) {
-        var cluster = invocation.daemon().call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance());
+        var cluster = invocation.call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance());
         String token = worker ? cluster.getWorkerToken() : cluster.getManagerToken();
         if (token.isEmpty()) {
             throw new CommandFailure("reading a join token needs the role admin");
@@ -191,7 +162,7 @@ public final class SwarmCommands {
 
     static GetClusterResponse cluster(Invocation invocation) {
         var request = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
-        return invocation.daemon().call(ControlCalls.getCluster(), request);
+        return invocation.call(ControlCalls.getCluster(), request);
     }
 
     /** This manager's own address, as others reach it. */

@@ -18,8 +18,6 @@ import java.util.List;
 /** {@code swarm init}. */
 final class SwarmInit {
 
-    private static final char NONE = 0;
-
     /** Parts of the daemon's messages when it cannot choose an address itself. */
     private static final List<String> AMBIGUOUS =
             List.of("could not choose an IP address to advertise", "could not find the system's IP address");
@@ -32,13 +30,13 @@ final class SwarmInit {
         return ClusterFlags.addTo(ExternalCaFlag.addTo(new Flags()
                 .text("advertise-addr", "Address for other nodes: IP or interface, :PORT")
                 .bool("autolock", "Lock managers: a manager needs the unlock key after each restart")
-                .text("availability", NONE, "string", "active", "active, pause or drain")
+                .text("availability", "string", "active", "active, pause or drain")
                 .text("data-path-addr", "Address for the containers' traffic: IP or interface")
                 .count("data-path-port", "0", "UDP port for the containers' traffic (1024 to 49151; 0: 4789)")
-                .list("default-addr-pool", NONE, "ipNetSlice", "Address pools for networks: CIDR", SwarmInit::checkCidr)
+                .list("default-addr-pool", "ipNetSlice", "Address pools for networks: CIDR", SwarmInit::checkCidr)
                 .count("default-addr-pool-mask-length", "24", "Prefix length of networks from the pools")
                 .bool("force-new-cluster", "Create a new cluster from this manager's state, with no other managers")
-                .text("listen-addr", NONE, "node-addr", "0.0.0.0:2377", "Address to listen on")));
+                .text("listen-addr", "node-addr", "0.0.0.0:2377", "Address to listen on")));
     }
 
     private static void checkCidr(String text) {
@@ -73,7 +71,7 @@ final class SwarmInit {
     }
 
     private static boolean inSwarm(Invocation invocation) {
-        var info = invocation.daemon().call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
+        var info = invocation.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
         return info.getState() != LocalNodeState.LOCAL_INACTIVE;
     }
 
@@ -101,7 +99,7 @@ final class SwarmInit {
                 .build();
         InitResponse response;
         try {
-            response = invocation.daemon().call(NodeCalls.init(), request);
+            response = invocation.call(NodeCalls.init(), request);
         } catch (DaemonFailure failure) {
             boolean ambiguous = AMBIGUOUS.stream().anyMatch(failure.words()::contains)
                     || failure.words().contains(SEVERAL)

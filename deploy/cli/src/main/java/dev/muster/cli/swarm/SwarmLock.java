@@ -32,7 +32,7 @@ final class SwarmLock {
     }
 
     static int unlock(Invocation invocation) {
-        var info = invocation.daemon().call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
+        var info = invocation.call(NodeCalls.nodeInfo(), NodeInfoRequest.getDefaultInstance());
         if (info.getState() == LocalNodeState.LOCAL_INACTIVE) {
             throw new CommandFailure("this node is not part of a swarm");
         }
@@ -44,7 +44,7 @@ final class SwarmLock {
                         "this terminal would show the key: give it on standard input instead (stty does not"
                                 + " work here)"));
         var request = UnlockRequest.newBuilder().setKey(key).build();
-        invocation.daemon().call(NodeCalls.unlock(), request);
+        invocation.call(NodeCalls.unlock(), request);
         return 0;
     }
 
@@ -77,7 +77,7 @@ final class SwarmLock {
                 .setVersion(cluster.getMeta().getVersion())
                 .setRotateUnlockKey(true)
                 .build();
-        return invocation.daemon().call(ControlCalls.updateCluster(), request);
+        return invocation.call(ControlCalls.updateCluster(), request);
     }
 
     /** A manager that is down needs the old key once more. It gets the new key after it was unlocked. */
@@ -111,7 +111,7 @@ final class SwarmLock {
 
     private static String read(Invocation invocation) {
         var request = GetUnlockKeyRequest.getDefaultInstance();
-        return invocation.daemon().call(ControlCalls.getUnlockKey(), request).getUnlockKey();
+        return invocation.call(ControlCalls.getUnlockKey(), request).getUnlockKey();
     }
 
     private static String text(String key) {

@@ -30,7 +30,6 @@ import java.util.function.Supplier;
  * command uploads it, from a file or from standard input.
  */
 final class SwarmRestore {
-    private static final char NONE = 0;
     private static final String STDIN = "-";
     private static final int BUFFER_BYTES = 256 << 10;
 
@@ -45,7 +44,7 @@ final class SwarmRestore {
         return new Flags()
                 .text("advertise-addr", "Address for other nodes: IP or interface, :PORT")
                 .text("data-path-addr", "Address for the containers' traffic: IP or interface")
-                .text("listen-addr", NONE, "node-addr", "0.0.0.0:2377", "Address to listen on")
+                .text("listen-addr", "node-addr", "0.0.0.0:2377", "Address to listen on")
                 .quiet("Print nothing but errors");
     }
 
@@ -74,12 +73,12 @@ final class SwarmRestore {
     private static RestoreResponse restore(Invocation invocation, RestoreRequest request, Path file) {
         RestoreRequest named = request.toBuilder().setFile(file.toString()).build();
         try {
-            return invocation.daemon().call(NodeCalls.restore(), named);
+            return invocation.call(NodeCalls.restore(), named);
         } catch (DaemonFailure failure) {
             if (failure.code().equals("unauthenticated")) {
                 RestoreRequest opened =
                         named.toBuilder().setUnlockKey(key(invocation)).build();
-                return invocation.daemon().call(NodeCalls.restore(), opened);
+                return invocation.call(NodeCalls.restore(), opened);
             }
             if (failure.isNotFound() && Files.isRegularFile(file)) {
                 return upload(invocation, request, file);

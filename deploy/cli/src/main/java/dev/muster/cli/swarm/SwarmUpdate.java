@@ -45,7 +45,7 @@ final class SwarmUpdate {
                 .setVersion(cluster.getMeta().getVersion())
                 .setSpec(spec)
                 .build();
-        invocation.daemon().call(ControlCalls.updateCluster(), request);
+        invocation.call(ControlCalls.updateCluster(), request);
         return spec.getAutolock() && !cluster.getSpec().getAutolock();
     }
 }

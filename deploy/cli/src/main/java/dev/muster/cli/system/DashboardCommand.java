@@ -20,7 +20,7 @@ public final class DashboardCommand {
     }
 
     private static int run(Invocation invocation) {
-        var dashboard = invocation.daemon().call(NodeCalls.dashboard(), DashboardRequest.getDefaultInstance());
+        var dashboard = invocation.call(NodeCalls.dashboard(), DashboardRequest.getDefaultInstance());
         invocation.print(dashboard.getUrl());
         invocation
                 .console()

@@ -3,7 +3,7 @@ package dev.muster.cli.system;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Bytes;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.Row;
@@ -46,7 +46,7 @@ final class DiskUseCommand {
     }
 
     private static int run(Invocation invocation) {
-        JsonObject use = JsonObject.parse(invocation.daemon().json("/system/df"));
+        JsonValue use = JsonValue.parse(invocation.daemon().json("/system/df"));
         if (!invocation.is("verbose")) {
             SUMMARY.print(invocation.console(), invocation.text("format"), summary(use));
             return 0;
@@ -55,19 +55,17 @@ final class DiskUseCommand {
                 invocation,
                 "Images space usage:",
                 IMAGES,
-                use.objects("Images").stream().map(DiskUseCommand::image).toList());
+                use.items("Images").stream().map(DiskUseCommand::image).toList());
         print(
                 invocation,
                 "Containers space usage:",
                 CONTAINERS,
-                use.objects("Containers").stream()
-                        .map(DiskUseCommand::container)
-                        .toList());
+                use.items("Containers").stream().map(DiskUseCommand::container).toList());
         print(
                 invocation,
                 "Local Volumes space usage:",
                 VOLUMES,
-                use.objects("Volumes").stream().map(DiskUseCommand::volume).toList());
+                use.items("Volumes").stream().map(DiskUseCommand::volume).toList());
         return 0;
     }
 
@@ -81,18 +79,18 @@ final class DiskUseCommand {
         }
     }
 
-    private static List<Row> summary(JsonObject use) {
-        List<JsonObject> images = use.objects("Images");
-        Predicate<JsonObject> imageUsed = image -> image.number("Containers") > 0;
+    private static List<Row> summary(JsonValue use) {
+        List<JsonValue> images = use.items("Images");
+        Predicate<JsonValue> imageUsed = image -> image.number("Containers") > 0;
         long layers = use.number("LayersSize");
         // Layers that images in use share with other images cannot be reclaimed.
         long needed = Math.min(layers, sum(images, imageUsed, image -> image.number("Size")));
-        List<JsonObject> containers = use.objects("Containers");
-        Predicate<JsonObject> running = container -> container.text("State").equals("running");
-        List<JsonObject> volumes = use.objects("Volumes");
-        Predicate<JsonObject> linked = volume -> volume.object("UsageData").number("RefCount") > 0;
-        ToLongFunction<JsonObject> volumeSize =
-                volume -> Math.max(0, volume.object("UsageData").number("Size"));
+        List<JsonValue> containers = use.items("Containers");
+        Predicate<JsonValue> running = container -> container.text("State").equals("running");
+        List<JsonValue> volumes = use.items("Volumes");
+        Predicate<JsonValue> linked = volume -> volume.at("UsageData").number("RefCount") > 0;
+        ToLongFunction<JsonValue> volumeSize =
+                volume -> Math.max(0, volume.at("UsageData").number("Size"));
         return List.of(
                 row("Images", images, imageUsed, layers, layers - needed),
                 row(
@@ -109,11 +107,11 @@ final class DiskUseCommand {
                         sum(volumes, linked.negate(), volumeSize)));
     }
 
-    private static long sum(List<JsonObject> all, Predicate<JsonObject> which, ToLongFunction<JsonObject> size) {
+    private static long sum(List<JsonValue> all, Predicate<JsonValue> which, ToLongFunction<JsonValue> size) {
         return all.stream().filter(which).mapToLong(size).sum();
     }
 
-    private static Row row(String type, List<JsonObject> all, Predicate<JsonObject> active, long bytes, long free) {
+    private static Row row(String type, List<JsonValue> all, Predicate<JsonValue> active, long bytes, long free) {
         String part = bytes == 0 ? "" : " (" + free * 100 / bytes + "%)";
         return Row.of(
                 "Type", type,
@@ -123,7 +121,7 @@ final class DiskUseCommand {
                 "Reclaimable", Bytes.onDisk(free) + part);
     }
 
-    private static Row image(JsonObject image) {
+    private static Row image(JsonValue image) {
         List<String> tags = image.texts("RepoTags");
         String id = image.text("Id");
         return Row.of(
@@ -135,7 +133,7 @@ final class DiskUseCommand {
                 "Containers", String.valueOf(image.number("Containers")));
     }
 
-    private static Row container(JsonObject container) {
+    private static Row container(JsonValue container) {
         return Row.of(
                 "ID", Words.shortId(container.text("Id")),
                 "Image", container.text("Image"),
@@ -144,8 +142,8 @@ final class DiskUseCommand {
                 "Names", String.join(",", container.texts("Names")).replace("/", ""));
     }
 
-    private static Row volume(JsonObject volume) {
-        JsonObject use = volume.object("UsageData");
+    private static Row volume(JsonValue volume) {
+        JsonValue use = volume.at("UsageData");
         return Row.of(
                 "Name", volume.text("Name"),
                 "Links", String.valueOf(use.number("RefCount")),

@@ -5,7 +5,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.TimeFlag;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.json.JsonObject;
+import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.transport.Route;
 import java.io.BufferedReader;
@@ -45,14 +45,13 @@ public final class EventsCommand {
         var route = Route.to("/events")
                 .with("since", TimeFlag.seconds(invocation, "since"))
                 .with("until", TimeFlag.seconds(invocation, "until"))
-                .filters(Filters.of(invocation.arguments().list("filter")));
+                .filters(invocation.filters());
         var format = invocation.text("format");
         invocation.daemon().streams().get(route.toString(), body -> {
             var lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                var event = JsonObject.parse(line);
-                invocation.print(
-                        format.isEmpty() ? inWords(event) : Inspection.render(format, "event", event.fields()));
+                var event = JsonValue.parse(line);
+                invocation.print(format.isEmpty() ? inWords(event) : Inspection.render(format, "event", event.map()));
                 // checkError also flushes the line.
                 if (invocation.console().out().checkError()) {
                     return;
@@ -62,9 +61,9 @@ public final class EventsCommand {
         return 0;
     }
 
-    private static String inWords(JsonObject event) {
-        var actor = event.object("Actor");
-        var attributes = new TreeMap<>(actor.object("Attributes").texts())
+    private static String inWords(JsonValue event) {
+        var actor = event.at("Actor");
+        var attributes = new TreeMap<>(actor.textMap("Attributes"))
                 .entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
         return String.join(
                         " ",

@@ -128,13 +128,11 @@ public final class InfoCommand {
     /** For a daemon that was not restarted after the command was upgraded: asks the managers through it. */
     private static void ofOlderDaemon(Outline out, Invocation invocation) {
         Cluster cluster = invocation
-                .daemon()
                 .call(
                         ControlCalls.getCluster(),
                         GetClusterRequest.newBuilder().setWithoutTokens(true).build())
                 .getCluster();
         List<Node> nodes = invocation
-                .daemon()
                 .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
                 .getNodesList();
         int managers = (int) nodes.stream().filter(Node::hasManagerStatus).count();

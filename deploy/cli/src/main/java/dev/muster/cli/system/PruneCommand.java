@@ -2,9 +2,7 @@ package dev.muster.cli.system;
 
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.console.Question;
 import dev.muster.cli.container.StandaloneCommands;
-import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.image.ImageCommands;
 import dev.muster.cli.network.NetworkPrune;
@@ -15,8 +13,6 @@ import java.util.List;
 
 /** {@code muster system prune}: removes unused objects. */
 final class PruneCommand {
-
-    private static final char NONE = 0;
 
     private PruneCommand() {}
 
@@ -30,35 +26,24 @@ final class PruneCommand {
     }
 
     private static Flags flags() {
-        return new Flags()
-                .bool("all", 'a', "Also remove images that have a name")
-                .list(
-                        "filter",
-                        NONE,
-                        "filter",
-                        "Only objects that match label=KEY[=VALUE] or until=TIME",
-                        Filters::check)
-                .bool("force", 'f', "Do not ask for confirmation")
+        return Pruned.flags(new Flags().bool("all", 'a', "Also remove images that have a name"))
                 .bool("volumes", "Also remove anonymous volumes");
     }
 
     private static int run(Invocation invocation) {
         boolean all = invocation.is("all");
         boolean volumes = invocation.is("volumes");
-        List<String> filters = invocation.arguments().list("filter");
+        List<String> filters = invocation.list("filter");
         if (volumes && filters.stream().anyMatch(filter -> filter.startsWith("until="))) {
             throw invocation.failure("The \"until\" filter is not supported with \"--volumes\"");
         }
-        String question = "WARNING! This will remove:\n  - all stopped containers of this node\n"
+        String removed = ":\n  - all stopped containers of this node\n"
                 + "  - all networks of the cluster that no service uses\n"
                 + (volumes ? "  - all anonymous volumes of this node that no task uses\n" : "")
                 + (all
                         ? "  - all images of this node that no task uses\n"
-                        : "  - all images of this node without a name\n")
-                + "\nAre you sure you want to continue? [y/N] ";
-        if (!invocation.is("force") && !Question.ask(invocation.console(), question)) {
-            throw invocation.failure("system prune has been cancelled");
-        }
+                        : "  - all images of this node without a name\n");
+        Pruned.confirm(invocation, "system", removed);
         long bytes = StandaloneCommands.prune(invocation, filters);
         pruneNetworks(invocation, filters);
         bytes += volumes ? VolumeCommands.prune(invocation, false, filters) : 0;

@@ -61,7 +61,7 @@ public final class VersionCommand {
         invocation.console().out().print(out);
         try {
             var request = VersionRequest.getDefaultInstance();
-            invocation.console().out().print(server(invocation.daemon().call(NodeCalls.version(), request)));
+            invocation.console().out().print(server(invocation.call(NodeCalls.version(), request)));
         } catch (UnreachableFailure failure) {
             throw new CommandFailure(String.valueOf(failure.getMessage()));
         }

@@ -65,14 +65,14 @@ public final class TaskTable {
 
     public static ListTasksResponse fetch(Invocation invocation, List<Filter> filters) {
         var request = ListTasksRequest.newBuilder().addAllFilters(filters).build();
-        return invocation.daemon().call(ControlCalls.listTasks(), request);
+        return invocation.call(ControlCalls.listTasks(), request);
     }
 
     /** Prints the tasks by the command's flags. */
     public static void print(Invocation invocation, ListTasksResponse found) {
         var table = new TaskTable(invocation);
         List<Task> tasks = found.getTasksList();
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
+        if (Listing.isQuiet(invocation)) {
             table.sorted(tasks).forEach(task -> invocation.print(task.getId()));
             return;
         }
@@ -95,7 +95,6 @@ public final class TaskTable {
     private List<Row> rows(List<Task> tasks, Map<String, ServiceRevision> revisions, String format) {
         if (resolve && !tasks.isEmpty()) {
             invocation
-                    .daemon()
                     .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
                     .getNodesList()
                     .forEach(node ->
@@ -116,8 +115,7 @@ public final class TaskTable {
 
     private Row row(Task task, String name, String image) {
         String state = Words.pretty(TaskStates.display(task.getStatus().getState()));
-        String since = RelativeTime.ago(
-                task.getStatus().getTimestamp(), invocation.console().clock().instant());
+        String since = RelativeTime.ago(task.getStatus().getTimestamp(), invocation.now());
         return Row.of(
                 "ID",
                 truncate ? Words.shortId(task.getId()) : task.getId(),

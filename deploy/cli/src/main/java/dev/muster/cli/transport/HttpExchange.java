@@ -165,19 +165,13 @@ final class HttpExchange {
     }
 
     /** A body of a fixed length; an early end is an error. */
-    private static final class FixedInput extends InputStream {
+    private static final class FixedInput extends BlockInput {
         private final InputStream input;
         private long left;
 
         private FixedInput(InputStream input, long length) {
             this.input = input;
             this.left = length;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override
@@ -195,7 +189,7 @@ final class HttpExchange {
     }
 
     /** A chunked body (RFC 9112, section 7.1). */
-    private static final class ChunkedInput extends InputStream {
+    private static final class ChunkedInput extends BlockInput {
         private final InputStream input;
         private long left;
         private boolean first = true;
@@ -203,12 +197,6 @@ final class HttpExchange {
 
         private ChunkedInput(InputStream input) {
             this.input = input;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

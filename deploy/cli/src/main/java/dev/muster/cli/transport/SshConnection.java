@@ -90,17 +90,11 @@ final class SshConnection implements Connection {
     }
 
     /** Records when data arrives. If none ever does, reports the error output of ssh. */
-    private final class Watched extends InputStream {
+    private final class Watched extends BlockInput {
         private final InputStream received;
 
         private Watched(InputStream received) {
             this.received = received;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

@@ -128,17 +128,11 @@ final class TlsConnection implements Connection {
      * Explains read failures: a daemon refuses the client's certificate only after the client has finished its
      * handshake.
      */
-    private final class Explained extends InputStream {
+    private final class Explained extends BlockInput {
         private final InputStream encrypted;
 
         private Explained(InputStream encrypted) {
             this.encrypted = encrypted;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

@@ -8,7 +8,6 @@ import dev.muster.api.Timestamps;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
-import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.RelativeTime;
@@ -41,19 +40,15 @@ public final class AuditCommand {
         var request = ListAuditRequest.newBuilder()
                 .setLimit(
                         (int) Math.min(Integer.MAX_VALUE, invocation.arguments().number("last")))
-                .addAllFilters(Filters.of(invocation.arguments().list("filter")));
+                .addAllFilters(invocation.filters());
         invocation.arguments().find("since").ifPresent(since -> {
             try {
-                request.setSince(Timestamps.of(
-                        Moment.parse(since, invocation.console().clock().instant())));
+                request.setSince(Timestamps.of(Moment.parse(since, invocation.now())));
             } catch (SyntaxFailure e) {
                 throw new CommandFailure("invalid value for \"since\": " + e.getMessage());
             }
         });
-        var entries = invocation
-                .daemon()
-                .call(ControlCalls.listAudit(), request.build())
-                .getEntriesList();
+        var entries = invocation.call(ControlCalls.listAudit(), request.build()).getEntriesList();
         LISTING.print(
                 invocation.console(),
                 invocation.text("format"),

@@ -8,7 +8,6 @@ import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
-import dev.muster.cli.command.CommandGroup;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.console.Question;
@@ -18,76 +17,58 @@ import dev.muster.cli.output.NaturalOrder;
 import dev.muster.cli.output.RelativeTime;
 import dev.muster.cli.output.Row;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 
 /** The commands of {@code muster user}. */
 public final class UserCommands {
-
-    private static final char NONE = 0;
 
     private static final Listing LISTING =
             Listing.columns("Name", "NAME", "Role", "ROLE", "CreatedAt", "CREATED", "LastLogin", "LAST LOGIN");
 
     private UserCommands() {}
 
-    public static CommandGroup group() {
-        return new CommandGroup(
-                "user",
-                "Manage the users of the dashboard",
-                List.of(
-                        Command.of(
-                                        "add",
-                                        "[OPTIONS] USER",
-                                        "Add a user; the password is asked for, or read from standard input",
-                                        UserCommands::addFlags,
-                                        UserCommands::add)
-                                .arguments(1, 1),
-                        Command.of("ls", "[OPTIONS]", "List users", UserCommands::listFlags, UserCommands::list)
-                                .alias("list"),
-                        Command.of(
-                                        "logout",
-                                        "USER [USER...]",
-                                        "Sign users out everywhere",
-                                        Flags::none,
-                                        UserCommands::signOut)
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                        "passwd",
-                                        "USER",
-                                        "Give a user another password, and sign the user out everywhere",
-                                        Flags::none,
-                                        UserCommands::changePassword)
-                                .arguments(1, 1),
-                        Command.of(
-                                        "rm",
-                                        "USER [USER...]",
-                                        "Remove users, who are signed out immediately",
-                                        Flags::none,
-                                        UserCommands::remove)
-                                .alias("remove")
-                                .arguments(1, Command.ANY),
-                        Command.of(
-                                        "role",
-                                        "USER viewer|responder|operator|admin",
-                                        "Give a user another role, and sign the user out everywhere",
-                                        Flags::none,
-                                        UserCommands::changeRole)
-                                .arguments(2, 2),
-                        Command.of(
-                                        "token",
-                                        "NAME",
-                                        "Print a new token that reads only metrics on the dashboard's port; rm revokes it",
-                                        Flags::none,
-                                        UserCommands::token)
-                                .arguments(1, 1)));
+    public static List<Command> commands() {
+        return List.of(
+                Command.of(
+                        "add",
+                        "[OPTIONS] USER",
+                        "Add a user; the password is asked for, or read from standard input",
+                        UserCommands::addFlags,
+                        UserCommands::add),
+                Command.of("ls", "[OPTIONS]", "List users", UserCommands::listFlags, UserCommands::list)
+                        .alias("list"),
+                Command.of("logout", "USER [USER...]", "Sign users out everywhere", Flags::none, UserCommands::signOut),
+                Command.of(
+                        "passwd",
+                        "USER",
+                        "Give a user another password, and sign the user out everywhere",
+                        Flags::none,
+                        UserCommands::changePassword),
+                Command.of(
+                                "rm",
+                                "USER [USER...]",
+                                "Remove users, who are signed out immediately",
+                                Flags::none,
+                                UserCommands::remove)
+                        .alias("remove"),
+                Command.of(
+                        "role",
+                        "USER viewer|responder|operator|admin",
+                        "Give a user another role, and sign the user out everywhere",
+                        Flags::none,
+                        UserCommands::changeRole),
+                Command.of(
+                        "token",
+                        "NAME",
+                        "Print a new token that reads only metrics on the dashboard's port; rm revokes it",
+                        Flags::none,
+                        UserCommands::token));
     }
 
     private static Flags addFlags() {
         return new Flags()
                 .text(
                         "role",
-                        NONE,
                         "string",
                         "viewer",
                         "viewer: can only read; responder: also scales, restarts and rolls back; operator: also"
@@ -96,11 +77,11 @@ public final class UserCommands {
 
     private static int add(Invocation invocation) {
         var request = CreateUserRequest.newBuilder()
-                .setName(invocation.arguments().rest().getFirst())
+                .setName(invocation.operands().getFirst())
                 .setRole(invocation.text("role"))
                 .setPassword(password(invocation))
                 .build();
-        var created = invocation.daemon().call(ControlCalls.createUser(), request);
+        var created = invocation.call(ControlCalls.createUser(), request);
         invocation.print(created.getUser().getName());
         return 0;
     }
@@ -110,8 +91,7 @@ public final class UserCommands {
                 .setName(invocation.arguments().first())
                 .setRole("metrics")
                 .build();
-        invocation.print(
-                invocation.daemon().call(ControlCalls.createUser(), request).getToken());
+        invocation.print(invocation.call(ControlCalls.createUser(), request).getToken());
         return 0;
     }
 
@@ -119,7 +99,7 @@ public final class UserCommands {
         return update(
                 invocation,
                 UpdateUserRequest.newBuilder()
-                        .setName(invocation.arguments().rest().getFirst())
+                        .setName(invocation.operands().getFirst())
                         .setPassword(password(invocation)));
     }
 
@@ -143,21 +123,21 @@ public final class UserCommands {
     }
 
     private static int changeRole(Invocation invocation) {
-        var words = invocation.arguments().rest();
+        var words = invocation.operands();
         return update(
                 invocation,
                 UpdateUserRequest.newBuilder().setName(words.getFirst()).setRole(words.getLast()));
     }
 
     private static int update(Invocation invocation, UpdateUserRequest.Builder request) {
-        var updated = invocation.daemon().call(ControlCalls.updateUser(), request.build());
+        var updated = invocation.call(ControlCalls.updateUser(), request.build());
         invocation.print(updated.getUser().getName());
         return 0;
     }
 
     private static int signOut(Invocation invocation) {
         return EachOf.run(
-                invocation.arguments().rest(),
+                invocation,
                 name -> update(
                         invocation, UpdateUserRequest.newBuilder().setName(name).setEndSessions(true)));
     }
@@ -167,24 +147,10 @@ public final class UserCommands {
     }
 
     private static int list(Invocation invocation) {
-        List<User> users =
-                invocation
-                        .daemon()
-                        .call(ControlCalls.listUsers(), ListUsersRequest.getDefaultInstance())
-                        .getUsersList()
-                        .stream()
-                        .sorted(Comparator.comparing(User::getName, NaturalOrder.INSTANCE))
-                        .toList();
-        if (invocation.is("quiet") && !invocation.arguments().has("format")) {
-            users.forEach(user -> invocation.print(user.getName()));
-            return 0;
-        }
-        Instant now = invocation.console().clock().instant();
-        LISTING.print(
-                invocation.console(),
-                invocation.text("format"),
-                users.stream().map(user -> row(user, now)).toList());
-        return 0;
+        var found = invocation.call(ControlCalls.listUsers(), ListUsersRequest.getDefaultInstance());
+        List<User> users = NaturalOrder.sort(found.getUsersList(), User::getName);
+        Instant now = invocation.now();
+        return LISTING.list(invocation, "", users, User::getName, user -> row(user, now));
     }
 
     private static Row row(User user, Instant now) {
@@ -196,10 +162,9 @@ public final class UserCommands {
     }
 
     private static int remove(Invocation invocation) {
-        return EachOf.run(invocation.arguments().rest(), name -> {
+        return EachOf.echo(invocation, name -> {
             var request = RemoveUserRequest.newBuilder().setName(name).build();
-            invocation.daemon().call(ControlCalls.removeUser(), request);
-            invocation.print(name);
+            invocation.call(ControlCalls.removeUser(), request);
         });
     }
 }
