@@ -138,7 +138,7 @@ public record StackFiles(
     private Optional<Value.Mapping> load(LoadContext context, boolean interpolate) {
         Optional<Value.Mapping> merged = new StackLoader(context, interpolate).load(sources, options.profiles());
         if (options.envFiles().isEmpty()) {
-            sayWhatDotEnvSets(context);
+            warnOfDotEnvVariables(context);
         }
         return merged;
     }
@@ -147,7 +147,7 @@ public record StackFiles(
      * Warns about variables that .env sets: Docker's {@code stack deploy} does not read that file, and a stack may rely
      * on that.
      */
-    private void sayWhatDotEnvSets(LoadContext context) {
+    private void warnOfDotEnvVariables(LoadContext context) {
         String path = Path.of(directory, ".env").toString();
         List<String> read = context.variables().ofFiles();
         if (!read.isEmpty()) {
@@ -167,9 +167,9 @@ public record StackFiles(
 
     /** The files of secrets are often only on the host that deploys the stack: a missing file gets a warning here. */
     private FileReader contents(LoadContext context) {
-        return (path, most) -> {
+        return (path, max) -> {
             try {
-                return files.read(path, most);
+                return files.read(path, max);
             } catch (NoSuchFileException _) {
                 context.warnings().add("open " + path + ": no such file or directory: a deployment needs it");
                 return new byte[1];

@@ -70,7 +70,7 @@ final class Stacks {
     }
 
     private StackFiles stackFiles() {
-        FileReader reader = (path, most) -> {
+        FileReader reader = (path, max) -> {
             byte[] content = files.get(path);
             if (content == null) {
                 throw new NoSuchFileException(path);

@@ -29,18 +29,18 @@ final class CredentialSpecs {
      */
     Optional<Privileges> convert(String service, Value.Mapping definition, List<ConfigReference> references) {
         Optional<Value.Mapping> written = definition.mapping("credential_spec");
-        List<String> said = KINDS.stream()
+        List<String> given = KINDS.stream()
                 .filter(kind ->
                         written.filter(some -> !some.text(kind).isEmpty()).isPresent())
                 .toList();
-        if (said.isEmpty()) {
+        if (given.isEmpty()) {
             return Optional.empty();
         }
         Value.Mapping spec = written.orElseThrow();
-        if (said.size() > 1) {
-            String all = said.size() == 2
-                    ? "both " + said.get(0) + " and " + said.get(1)
-                    : "all of " + String.join(", ", said);
+        if (given.size() > 1) {
+            String all = given.size() == 2
+                    ? "both " + given.get(0) + " and " + given.get(1)
+                    : "all of " + String.join(", ", given);
             problems.add(spec.at(), "service " + service + ": invalid credential spec: cannot specify " + all);
             return Optional.empty();
         }

@@ -51,22 +51,22 @@ final class Dependencies {
     /**
      * Adds one dependency.
      *
-     * @param said the condition; a scalar if only the name is given
+     * @param entry the condition; a scalar if only the name is given
      */
-    private void add(String service, String other, Value said, Value.Mapping services, Map<String, Dependency> found) {
-        Value.Mapping written = said instanceof Value.Mapping mapping ? mapping : Value.Mapping.empty(said.at());
-        boolean named = !(said instanceof Value.Mapping);
+    private void add(String service, String other, Value entry, Value.Mapping services, Map<String, Dependency> found) {
+        Value.Mapping written = entry instanceof Value.Mapping mapping ? mapping : Value.Mapping.empty(entry.at());
+        boolean named = !(entry instanceof Value.Mapping);
         boolean optional = written.find("required").isPresent() && !written.flag("required");
         if (services.mapping(other).isEmpty()) {
             if (!optional) {
-                warnings.add(said.at() + ": service " + service + " does not wait for " + other
+                warnings.add(entry.at() + ": service " + service + " does not wait for " + other
                         + ", which is not in the stack");
             }
             return;
         }
         Dependency.Condition condition = CONDITIONS.get(written.text("condition"));
         if (condition == null) {
-            warnings.add(said.at() + ": the condition " + written.text("condition") + " counts as service_started"
+            warnings.add(entry.at() + ": the condition " + written.text("condition") + " counts as service_started"
                     + " (expected service_started, service_healthy or service_completed_successfully)");
         }
         if (condition == Dependency.Condition.COMPLETED) {

@@ -222,12 +222,12 @@ final class DeployConverter {
         return number(section, key, service, Long.MAX_VALUE);
     }
 
-    private Optional<Long> number(Value.Mapping section, String key, String service, long most) {
+    private Optional<Long> number(Value.Mapping section, String key, String service, long max) {
         Optional<Value.Scalar> scalar = section.scalar(key);
         Optional<Long> number = scalar.flatMap(Value.Scalar::integer);
         if (scalar.isPresent()
-                && number.filter(value -> value >= 0 && value <= most).isEmpty()) {
-            String bound = most == Long.MAX_VALUE ? "a whole number, not negative" : "a number from 0 to " + most;
+                && number.filter(value -> value >= 0 && value <= max).isEmpty()) {
+            String bound = max == Long.MAX_VALUE ? "a whole number, not negative" : "a number from 0 to " + max;
             refuse(
                     scalar.get(),
                     service,

@@ -150,14 +150,14 @@ public final class YamlReader {
         if (own) {
             passOver(tag, at);
         }
-        boolean unsaid = own || tag.equals(IMPLICIT);
-        if (tag.equals(Tag.STR) || (unsaid && node.getScalarStyle() != ScalarStyle.PLAIN)) {
-            return new Value.Scalar(at, sendable(node.getValue(), at));
+        boolean untagged = own || tag.equals(IMPLICIT);
+        if (tag.equals(Tag.STR) || (untagged && node.getScalarStyle() != ScalarStyle.PLAIN)) {
+            return new Value.Scalar(at, checkedText(node.getValue(), at));
         }
         Lookalikes.atTheEnds(node.getValue())
                 .ifPresent(what -> warnings.add(at, "`" + node.getValue() + "` begins or ends with " + what));
         Value.Scalar plain = new Value.Scalar(at, ScalarResolver.resolve(node.getValue()), node.getValue());
-        boolean asTagged = unsaid
+        boolean asTagged = untagged
                 || (tag.equals(Tag.INT) && plain.kind().equals("integer"))
                 || (tag.equals(Tag.FLOAT) && plain.number().isPresent())
                 || (tag.equals(Tag.BOOL) && plain.kind().equals("boolean"))
@@ -169,7 +169,7 @@ public final class YamlReader {
     }
 
     /** Refuses characters that escapes can produce, but that no path, variable or argument can hold. */
-    private String sendable(String text, Position at) {
+    private String checkedText(String text, Position at) {
         if (text.indexOf('\0') < 0 && text.codePoints().noneMatch(YamlReader::isHalf)) {
             return text;
         }

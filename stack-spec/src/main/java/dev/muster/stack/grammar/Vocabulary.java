@@ -64,7 +64,7 @@ public final class Vocabulary<E extends Enum<E>> {
     public static final Vocabulary<BindRecursion> BIND_RECURSION =
             new Vocabulary<>("", BindRecursion.ENABLED, List.of(BindRecursion.values()));
 
-    private final E unsaid;
+    private final E unset;
     private final Map<String, E> values = new LinkedHashMap<>();
 
     /**
@@ -72,8 +72,8 @@ public final class Vocabulary<E extends Enum<E>> {
      *
      * @param prefix the common prefix of the values' names, which is not part of their words
      */
-    private Vocabulary(String prefix, E unsaid, List<E> known) {
-        this.unsaid = unsaid;
+    private Vocabulary(String prefix, E unset, List<E> known) {
+        this.unset = unset;
         for (E value : known) {
             String name = value.name().substring(prefix.length());
             values.put(LetterCase.lower(name).replace('_', '-'), value);
@@ -82,12 +82,12 @@ public final class Vocabulary<E extends Enum<E>> {
 
     /** The value for a word; empty if the setting has no such word. */
     public Optional<E> find(String word) {
-        return word.isEmpty() ? Optional.of(unsaid) : Optional.ofNullable(values.get(LetterCase.lower(word)));
+        return word.isEmpty() ? Optional.of(unset) : Optional.ofNullable(values.get(LetterCase.lower(word)));
     }
 
     /** The word for a value. A value that this version does not know gets the word of the default. */
     public String word(E value) {
-        E known = values.containsValue(value) ? value : unsaid;
+        E known = values.containsValue(value) ? value : unset;
         return values.entrySet().stream()
                 .filter(entry -> entry.getValue() == known)
                 .map(Map.Entry::getKey)

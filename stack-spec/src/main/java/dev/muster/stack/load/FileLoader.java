@@ -35,16 +35,16 @@ final class FileLoader {
 
     /** Loads a file; empty if problems were added to the context. */
     Optional<Loaded> load(StackLoader.Source source) {
-        var noticed = new Problems();
-        Optional<Loaded> result = load(source, noticed);
-        context.warn(noticed);
+        var notices = new Problems();
+        Optional<Loaded> result = load(source, notices);
+        context.warn(notices);
         return result;
     }
 
-    private Optional<Loaded> load(StackLoader.Source source, Problems noticed) {
+    private Optional<Loaded> load(StackLoader.Source source, Problems notices) {
         Problems problems = context.problems();
         var replacements = new Replacements(context.dialect());
-        Optional<Value> root = YamlReader.read(source.name(), source.text(), problems, noticed, replacements);
+        Optional<Value> root = YamlReader.read(source.name(), source.text(), problems, notices, replacements);
         if (!problems.none()) {
             return Optional.empty();
         }
@@ -59,9 +59,9 @@ final class FileLoader {
                 ? Optional.of(FileVersion.compose(document))
                 : FileVersion.of(document, problems);
         version.ifPresent(some -> some.refuseForbidden(document, problems));
-        Value filled = problems.none() ? filled(document, noticed) : document;
+        Value filled = problems.none() ? filled(document, notices) : document;
         if (problems.none()) {
-            filled = SchemaCheck.check(filled, version.orElseThrow().minor(), problems, noticed);
+            filled = SchemaCheck.check(filled, version.orElseThrow().minor(), problems, notices);
         }
         if (problems.none()) {
             Ports.checkCount((Value.Mapping) filled, problems);
@@ -72,12 +72,12 @@ final class FileLoader {
                 : Optional.empty();
     }
 
-    private Value filled(Value.Mapping document, Problems noticed) {
+    private Value filled(Value.Mapping document, Problems notices) {
         if (!interpolate) {
             return document;
         }
         var interpolation =
-                new Interpolation(context.variables().all(), context.dialect(), context.problems(), noticed);
+                new Interpolation(context.variables().all(), context.dialect(), context.problems(), notices);
         Value result = interpolation.apply(document);
         context.variables().used(interpolation.names());
         if (interpolation.missesAny()) {

@@ -6,6 +6,6 @@ import java.io.IOException;
 @FunctionalInterface
 public interface FileReader {
 
-    /** The bytes of the file at an absolute path; at most one more than {@code most}, however large the file. */
-    byte[] read(String path, int most) throws IOException;
+    /** The bytes of the file at an absolute path; at most one more than {@code max}, however large the file. */
+    byte[] read(String path, int max) throws IOException;
 }

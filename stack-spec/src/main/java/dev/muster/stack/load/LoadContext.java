@@ -26,9 +26,9 @@ public record LoadContext(
     /** The same size limit that the command has for stack files. */
     private static final int MAX_BYTES = 5 << 20;
 
-    void warn(Problems noticed) {
+    void warn(Problems notices) {
         // Several services may read the same file.
-        noticed.all().stream()
+        notices.all().stream()
                 .map(Object::toString)
                 .filter(warning -> !warnings.contains(warning))
                 .forEach(warnings::add);

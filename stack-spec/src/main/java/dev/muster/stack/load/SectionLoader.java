@@ -68,13 +68,13 @@ final class SectionLoader {
     }
 
     private Value.Mapping file(String kind, String name, Value.Mapping entry) {
-        List<String> said =
+        List<String> given =
                 SOURCES.stream().filter(key -> entry.find(key).isPresent()).toList();
-        if (said.size() > 1) {
-            String both = kind + " " + name + ": " + kind + "." + said.getFirst() + " and " + kind + "." + said.get(1)
-                    + " conflict; only use " + kind + "." + said.getFirst();
-            context.problems().add(entry.keyAt(said.getFirst()), both);
-        } else if (said.isEmpty() && !entry.flag("external")) {
+        if (given.size() > 1) {
+            String both = kind + " " + name + ": " + kind + "." + given.getFirst() + " and " + kind + "." + given.get(1)
+                    + " conflict; only use " + kind + "." + given.getFirst();
+            context.problems().add(entry.keyAt(given.getFirst()), both);
+        } else if (given.isEmpty() && !entry.flag("external")) {
             String hint = kind.equals("secret") ? "expected file, driver or external" : "expected file or external";
             context.problems().add(entry.at(), kind + " " + name + ": nothing says where its content comes from", hint);
         }

@@ -86,13 +86,13 @@ public final class KeyOrder {
         };
     }
 
-    private interface Look<T> {
+    private interface Lookup<T> {
         Optional<T> at(Shape shape);
     }
 
-    private static <T> Optional<T> first(Either either, Look<T> look) {
+    private static <T> Optional<T> first(Either either, Lookup<T> lookup) {
         return either.alternatives().stream()
-                .flatMap(alternative -> look.at(alternative).stream())
+                .flatMap(alternative -> lookup.at(alternative).stream())
                 .findFirst();
     }
 }

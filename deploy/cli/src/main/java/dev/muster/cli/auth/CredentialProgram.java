@@ -104,8 +104,8 @@ final class CredentialProgram {
     }
 
     private static Output output(Process process, String input) throws IOException {
-        Thread watch = Thread.ofVirtual().start(() -> endAfterPatience(process));
-        tell(process, input);
+        Thread watch = Thread.ofVirtual().start(() -> killAfterTimeout(process));
+        writeInput(process, input);
         String text;
         try (InputStream output = process.getInputStream()) {
             text = new String(output.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).strip();
@@ -116,7 +116,7 @@ final class CredentialProgram {
     }
 
     /** Writes the program's input. The program may end without reading it: its output and status tell the result. */
-    private static void tell(Process process, String words) {
+    private static void writeInput(Process process, String words) {
         try (var input = process.getOutputStream()) {
             input.write(words.getBytes(StandardCharsets.UTF_8));
         } catch (IOException unread) {
@@ -124,7 +124,7 @@ final class CredentialProgram {
         }
     }
 
-    private static void endAfterPatience(Process process) {
+    private static void killAfterTimeout(Process process) {
         try {
             if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();

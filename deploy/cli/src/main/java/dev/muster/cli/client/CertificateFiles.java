@@ -70,7 +70,7 @@ record CertificateFiles(Path directory) {
     }
 
     /** Deletes the key when no certificate will be issued for it. */
-    void forgetKey() {
+    void deleteKey() {
         try {
             Files.deleteIfExists(directory.resolve(KEY));
         } catch (IOException failure) {

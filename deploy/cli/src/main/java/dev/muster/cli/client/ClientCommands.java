@@ -80,7 +80,7 @@ public final class ClientCommands {
         try {
             created = invocation.call(ControlCalls.createClient(), request);
         } catch (DaemonFailure | UnreachableFailure failure) {
-            files.forgetKey();
+            files.deleteKey();
             throw failure;
         }
         files.complete(created.getCertificatePem(), created.getRootCaPem());

@@ -17,7 +17,7 @@ public final class ReadModifyWrite {
             try {
                 return change.get();
             } catch (DaemonFailure failure) {
-                if (!failure.isOutrun() || attempt == TRIES) {
+                if (!failure.isVersionConflict() || attempt == TRIES) {
                     throw failure;
                 }
             }

@@ -72,14 +72,14 @@ final class Attachment {
         try (var attached = streams.attach(path.toString())) {
             streams.post(end.toString(), body -> {
                 start.run();
-                converse(attached);
-                exitCode = detached ? 0 : ContainerLife.exitCode(body);
+                copyStreams(attached);
+                exitCode = detached ? 0 : ContainerLifecycle.exitCode(body);
             });
         }
         return exitCode;
     }
 
-    private void converse(DockerStreams.Attached attached) {
+    private void copyStreams(DockerStreams.Attached attached) {
         var raw = terminal && withInput && invocation.console().terminal().in()
                 ? RawTerminal.take()
                 : Optional.<RawTerminal>empty();
@@ -90,10 +90,10 @@ final class Attachment {
             } else if (invocation.is("sig-proxy")) {
                 Stream.of("INT", "TERM", "HUP")
                         .forEach(name -> OwnSignals.on(
-                                name, () -> tell(ContainerRoutes.of(id, "kill").with("signal", name))));
+                                name, () -> post(ContainerRoutes.of(id, "kill").with("signal", name))));
             }
             if (withInput) {
-                Thread.ofPlatform().daemon().name("attach-input").start(() -> passOn(attached));
+                Thread.ofPlatform().daemon().name("attach-input").start(() -> copyInput(attached));
             }
             ContainerOutput.print(invocation, attached.input(), terminal);
         } catch (IOException failure) {
@@ -105,10 +105,10 @@ final class Attachment {
 
     private void resize() {
         var size = RawTerminal.size();
-        tell(ContainerRoutes.of(id, "resize").with("h", "" + size.getRows()).with("w", "" + size.getColumns()));
+        post(ContainerRoutes.of(id, "resize").with("h", "" + size.getRows()).with("w", "" + size.getColumns()));
     }
 
-    private void tell(Route route) {
+    private void post(Route route) {
         try {
             invocation.daemon().streams().post(route.toString(), _ -> {});
         } catch (DaemonFailure _) {
@@ -116,7 +116,7 @@ final class Attachment {
         }
     }
 
-    private void passOn(DockerStreams.Attached attached) {
+    private void copyInput(DockerStreams.Attached attached) {
         var piece = new byte[BUFFER_BYTES];
         var in = invocation.console().in();
         try {

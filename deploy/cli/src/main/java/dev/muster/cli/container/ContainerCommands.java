@@ -33,13 +33,13 @@ public final class ContainerCommands {
         commands.put("diff", ContainerCommands::changes);
         commands.put("exec", ExecCommand::command);
         commands.put("export", ContainerCommands::export);
-        commands.put("kill", () -> signal("kill", "Send a signal to containers", ContainerLife::killFlags));
+        commands.put("kill", () -> signal("kill", "Send a signal to containers", ContainerLifecycle::killFlags));
         commands.put("logs", ContainerCommands::logs);
         commands.put("pause", () -> each("pause", SOME, "Freeze containers", Flags::none));
         String restart = "Restart containers; a service replaces its container with a new one";
-        commands.put("restart", () -> signal("restart", restart, ContainerLife::stopFlags));
+        commands.put("restart", () -> signal("restart", restart, ContainerLifecycle::stopFlags));
         commands.put("stats", ContainerCommands::stats);
-        commands.put("stop", () -> signal("stop", "Stop containers", ContainerLife::stopFlags));
+        commands.put("stop", () -> signal("stop", "Stop containers", ContainerLifecycle::stopFlags));
         commands.put("top", ContainerCommands::top);
         commands.put("unpause", () -> each("unpause", SOME, "Resume frozen containers", Flags::none));
         commands.put("wait", ContainerCommands::await);
@@ -52,7 +52,7 @@ public final class ContainerCommands {
 
     /** A command that posts to the route of its own name, for each container. */
     private static Command each(String name, String usage, String summary, Supplier<Flags> flags) {
-        return Command.of(name, usage, summary, flags, invocation -> ContainerLife.each(invocation, name));
+        return Command.of(name, usage, summary, flags, invocation -> ContainerLifecycle.each(invocation, name));
     }
 
     private static Command attach() {
@@ -65,7 +65,8 @@ public final class ContainerCommands {
     }
 
     private static Command changes() {
-        return Command.of("diff", ONE, "Show which files a container has changed", Flags::none, ContainerLife::changes);
+        return Command.of(
+                "diff", ONE, "Show which files a container has changed", Flags::none, ContainerLifecycle::changes);
     }
 
     private static Command export() {
@@ -107,12 +108,17 @@ public final class ContainerCommands {
                 "stats",
                 "[OPTIONS] [CONTAINER...]",
                 "Show the resource usage of containers",
-                ContainerUse::flags,
-                ContainerUse::run);
+                ContainerStats::flags,
+                ContainerStats::run);
     }
 
     private static Command top() {
-        return Command.of("top", ONE + " [ps OPTIONS]", "List a container's processes", Flags::none, ContainerLife::top)
+        return Command.of(
+                        "top",
+                        ONE + " [ps OPTIONS]",
+                        "List a container's processes",
+                        Flags::none,
+                        ContainerLifecycle::top)
                 .arguments(1, Command.ANY)
                 .flagsFirst();
     }
@@ -123,6 +129,6 @@ public final class ContainerCommands {
                 SOME,
                 "Wait until containers end, and print their exit codes",
                 Flags::none,
-                ContainerLife::await);
+                ContainerLifecycle::await);
     }
 }

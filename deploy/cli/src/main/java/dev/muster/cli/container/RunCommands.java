@@ -25,7 +25,7 @@ final class RunCommands {
                         "Create a stand-alone container on this node",
                         RunFlags::create,
                         invocation -> {
-                            invocation.print(make(invocation, true));
+                            invocation.print(createContainer(invocation, true));
                             return 0;
                         })
                 .flagsFirst();
@@ -39,7 +39,7 @@ final class RunCommands {
                         () -> Attachment.flags()
                                 .bool("detach", 'd', "Run in the background and print the container's id")
                                 .addAll(RunFlags.create()),
-                        RunCommands::makeAndStart)
+                        RunCommands::createAndStart)
                 .flagsFirst()
                 .exits(ExitCodes.of(NOT_STARTED)
                         .with(CANNOT_RUN, "the command cannot be run")
@@ -57,7 +57,7 @@ final class RunCommands {
                 RunCommands::startEach);
     }
 
-    private static String make(Invocation invocation, boolean attached) {
+    private static String createContainer(Invocation invocation, boolean attached) {
         var spec = new RunSpec(invocation.arguments(), invocation.console()).spec(attached);
         var image = spec.getContainer().getImage();
         if (!invocation.text("pull").equals("always")) {
@@ -74,7 +74,7 @@ final class RunCommands {
         return invocation.call(NodeCalls.createContainer(), spec).getId();
     }
 
-    private static int makeAndStart(Invocation invocation) {
+    private static int createAndStart(Invocation invocation) {
         boolean attached = !invocation.is("detach");
         if (attached
                 && invocation.is("tty")
@@ -83,7 +83,7 @@ final class RunCommands {
             throw new CommandFailure("the input device is not a TTY");
         }
         try {
-            var id = make(invocation, attached);
+            var id = createContainer(invocation, attached);
             if (attached) {
                 return follow(invocation, id);
             }
@@ -91,7 +91,8 @@ final class RunCommands {
             launch(invocation, id);
             return 0;
         } catch (DaemonFailure failure) {
-            throw new CommandFailure(String.valueOf(failure.getMessage()), exitCode(LetterCase.lower(failure.words())));
+            throw new CommandFailure(
+                    String.valueOf(failure.getMessage()), exitCode(LetterCase.lower(failure.daemonMessage())));
         }
     }
 
@@ -104,7 +105,7 @@ final class RunCommands {
 
     private static int startEach(Invocation invocation) {
         if (!invocation.is("attach") && !invocation.is("interactive")) {
-            return ContainerLife.each(invocation, "start");
+            return ContainerLifecycle.each(invocation, "start");
         }
         if (invocation.operands().size() > 1) {
             throw new CommandFailure("only one container can be started and attached to");

@@ -15,7 +15,7 @@ final class RunFlags {
     private RunFlags() {}
 
     static Flags create() {
-        return surroundings(new Flags()
+        return hostFlags(new Flags()
                 .section("Container")
                 .text("name", "Name of the container")
                 .text("entrypoint", "Program to run instead of the image's entrypoint")
@@ -49,7 +49,7 @@ final class RunFlags {
                 .bool("no-healthcheck", "Switch the image's check off"));
     }
 
-    private static Flags surroundings(Flags flags) {
+    private static Flags hostFlags(Flags flags) {
         return changeable(flags.section("Network")
                 .list("network", "network", "bridge, host, none, or attachable overlay networks", NetworkOption::parse)
                 .list("network-alias", "More names for the container in its first network")

@@ -8,7 +8,7 @@ import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Pruned;
+import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.Route;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class StandaloneCommands {
                 "prune",
                 "[OPTIONS]",
                 "Remove stand-alone containers that do not run",
-                () -> Pruned.flags(new Flags()),
+                () -> Prune.flags(new Flags()),
                 StandaloneCommands::askAndPrune);
     }
 
@@ -136,8 +136,8 @@ public final class StandaloneCommands {
     }
 
     private static int askAndPrune(Invocation invocation) {
-        Pruned.confirm(invocation, "container", " all stopped containers of this node.");
-        Pruned.printSpace(invocation.console(), prune(invocation, invocation.list("filter")));
+        Prune.confirm(invocation, "container", " all stopped containers of this node.");
+        Prune.printSpace(invocation.console(), prune(invocation, invocation.list("filter")));
         return 0;
     }
 
@@ -145,7 +145,7 @@ public final class StandaloneCommands {
     public static long prune(Invocation invocation, List<String> filters) {
         var answer = JsonValue.parse(
                 invocation.daemon().json("POST", Route.to("/containers/prune").filters(Filters.of(filters)), ""));
-        Pruned.print(invocation.console(), "Deleted Containers:", answer.texts("ContainersDeleted"));
+        Prune.print(invocation.console(), "Deleted Containers:", answer.texts("ContainersDeleted"));
         return answer.number("SpaceReclaimed");
     }
 }

@@ -15,7 +15,7 @@ public final class OwnSignals {
         try {
             var signal = Class.forName("sun.misc.Signal");
             var handler = Class.forName("sun.misc.SignalHandler");
-            InvocationHandler heard = (self, method, arguments) -> switch (method.getName()) {
+            InvocationHandler onSignal = (self, method, arguments) -> switch (method.getName()) {
                 case "handle" -> {
                     action.run();
                     yield null;
@@ -28,7 +28,7 @@ public final class OwnSignals {
                     .invoke(
                             null,
                             signal.getConstructor(String.class).newInstance(name),
-                            Proxy.newProxyInstance(handler.getClassLoader(), new Class<?>[] {handler}, heard));
+                            Proxy.newProxyInstance(handler.getClassLoader(), new Class<?>[] {handler}, onSignal));
         } catch (ReflectiveOperationException failure) {
             System.getLogger(OwnSignals.class.getName())
                     .log(System.Logger.Level.DEBUG, "cannot handle signal {0}: {1}", name, failure.getMessage());

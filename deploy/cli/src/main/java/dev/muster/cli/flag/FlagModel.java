@@ -43,8 +43,9 @@ public final class FlagModel {
             names.add("-" + flag.shorthand());
         }
         names.add("--" + flag.name());
-        boolean says = !flag.defaultText().isEmpty() && !flag.defaultText().equals("0") && !flag.isBoolean();
-        String initial = says ? " (default " + flag.defaultText() + ")" : "";
+        boolean showsDefault =
+                !flag.defaultText().isEmpty() && !flag.defaultText().equals("0") && !flag.isBoolean();
+        String initial = showsDefault ? " (default " + flag.defaultText() + ")" : "";
         OptionSpec.Builder option = OptionSpec.builder(names.toArray(String[]::new))
                 .description(flag.help() + initial)
                 .hidden(!flag.supported())

@@ -7,7 +7,7 @@ import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Inspection;
-import dev.muster.cli.output.Pruned;
+import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.Route;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,14 +102,14 @@ public final class ImageCommands {
     }
 
     private static Flags pruneFlags() {
-        return Pruned.flags(new Flags().bool("all", 'a', "Also remove images that have a name"));
+        return Prune.flags(new Flags().bool("all", 'a', "Also remove images that have a name"));
     }
 
     private static int prune(Invocation invocation) {
         boolean all = invocation.is("all");
-        Pruned.confirm(
+        Prune.confirm(
                 invocation, "image", " all images of this node " + (all ? "that no task uses." : "without a name."));
-        Pruned.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
+        Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
         return 0;
     }
 
@@ -124,7 +124,7 @@ public final class ImageCommands {
         filters.add(Filters.filter("dangling", all ? "false" : "true"));
         var answer = JsonValue.parse(
                 invocation.daemon().json("POST", IMAGES.part("prune").filters(filters), ""));
-        Pruned.print(invocation.console(), "Deleted Images:", lines(answer.items("ImagesDeleted")));
+        Prune.print(invocation.console(), "Deleted Images:", lines(answer.items("ImagesDeleted")));
         return answer.number("SpaceReclaimed");
     }
 }

@@ -5,7 +5,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.JsonValue;
-import dev.muster.cli.output.Pruned;
+import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.Route;
 import java.util.List;
 
@@ -16,11 +16,11 @@ public final class NetworkPrune {
 
     static Command command() {
         return Command.of(
-                "prune", "[OPTIONS]", "Remove unused networks", () -> Pruned.flags(new Flags()), NetworkPrune::run);
+                "prune", "[OPTIONS]", "Remove unused networks", () -> Prune.flags(new Flags()), NetworkPrune::run);
     }
 
     private static int run(Invocation invocation) {
-        Pruned.confirm(invocation, "network", " all networks of the cluster that no service uses.");
+        Prune.confirm(invocation, "network", " all networks of the cluster that no service uses.");
         prune(invocation, invocation.list("filter"));
         return 0;
     }
@@ -29,7 +29,7 @@ public final class NetworkPrune {
     public static void prune(Invocation invocation, List<String> filters) {
         Route route = Route.to("/networks/prune").filters(Filters.of(filters));
         String answer = invocation.daemon().json("POST", route, "");
-        Pruned.print(
+        Prune.print(
                 invocation.console(),
                 "Deleted Networks:",
                 JsonValue.parse(answer).texts("NetworksDeleted"));

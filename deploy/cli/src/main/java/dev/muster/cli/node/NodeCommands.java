@@ -116,7 +116,7 @@ public final class NodeCommands {
                         })
                         .toList());
         if (table) {
-            SilentManagers.warn(invocation, SilentManagers.among(nodes));
+            UnreachableManagers.warn(invocation, UnreachableManagers.among(nodes));
         }
         return 0;
     }

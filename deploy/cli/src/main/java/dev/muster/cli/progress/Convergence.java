@@ -38,7 +38,7 @@ final class Convergence {
     private static final String FULL = "[==================================================>]";
     private static final String BAR = "==================================================";
 
-    private final RepeatedFailure lostCause = new RepeatedFailure();
+    private final RepeatedFailure repeatedFailure = new RepeatedFailure();
     private Optional<Long> stableSinceNanos = Optional.empty();
     private boolean brokeOff;
     private Optional<String> rollback = Optional.empty();
@@ -57,18 +57,18 @@ final class Convergence {
         toComplete = true;
     }
 
-    View look(Snapshot now, long nanos) {
+    View observe(Snapshot now, long nanos) {
         changed |= now.service().getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
         View view = progress(now, nanos);
-        Optional<View.End> end = view.end().or(() -> lostCause.judge(now, nanos, toComplete));
+        Optional<View.End> end = view.end().or(() -> repeatedFailure.check(now, nanos, toComplete));
         List<View.Line> lines = new ArrayList<>(view.lines());
         now.notes().forEach(note -> lines.add(new View.Line("note", note)));
         return new View(lines, view.converged(), end);
     }
 
-    /** Gives a service that keeps failing another chance: see {@link RepeatedFailure#forgive}. */
-    void forgive() {
-        lostCause.forgive();
+    /** Gives a service that keeps failing another chance: see {@link RepeatedFailure#ignorePastFailures}. */
+    void ignorePastFailures() {
+        repeatedFailure.ignorePastFailures();
     }
 
     private View progress(Snapshot now, long nanos) {
@@ -181,11 +181,11 @@ final class Convergence {
         Duration monitor = Durations.positive(config.getMonitor(), DEFAULT_MONITOR);
         return now.isUpdating()
                 && (spec.hasGlobal()
-                        || isUndoing(now.service())
+                        || isRollingBack(now.service())
                         || Durations.duration(config.getDelay()).compareTo(monitor) < 0);
     }
 
-    private static boolean isUndoing(Service service) {
+    private static boolean isRollingBack(Service service) {
         return service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED
                 && !service.hasPreviousSpec();
     }
@@ -200,7 +200,7 @@ final class Convergence {
         Map<Long, Task> slots = new TreeMap<>();
         for (Task task : now.tasks()) {
             if (isOnActiveNode(task, now)) {
-                slots.merge(task.getSlot(), task, Convergence::moreTelling);
+                slots.merge(task.getSlot(), task, Convergence::moreRelevant);
             }
         }
         long running = slots.values().stream().filter(Convergence::runs).count();
@@ -222,7 +222,7 @@ final class Convergence {
         for (Task task : now.tasks()) {
             boolean wanted = TaskStates.order(task.getDesiredState()) <= TaskStates.order(TaskState.TASK_RUNNING);
             if (isOnActiveNode(task, now) && wanted) {
-                nodes.merge(task.getNodeId(), task, Convergence::moreTelling);
+                nodes.merge(task.getNodeId(), task, Convergence::moreRelevant);
             }
         }
         if (nodes.isEmpty()) {
@@ -243,7 +243,7 @@ final class Convergence {
     }
 
     /** Chooses which task of a slot to show: the one with the lower desired state, then the more advanced one. */
-    private static Task moreTelling(Task one, Task other) {
+    private static Task moreRelevant(Task one, Task other) {
         int desired =
                 Integer.compare(TaskStates.order(one.getDesiredState()), TaskStates.order(other.getDesiredState()));
         if (desired != 0) {

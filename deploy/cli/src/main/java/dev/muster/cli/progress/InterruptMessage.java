@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class InterruptMessage implements AutoCloseable {
 
     private final Thread hook;
-    private final AtomicBoolean needless = new AtomicBoolean();
+    private final AtomicBoolean suppressed = new AtomicBoolean();
 
     /**
      * Installs the message.
@@ -19,7 +19,7 @@ final class InterruptMessage implements AutoCloseable {
      */
     InterruptMessage(Invocation invocation, boolean quiet, String command, int exitCode) {
         this.hook = new Thread(() -> {
-            if (!quiet && !needless.get()) {
+            if (!quiet && !suppressed.get()) {
                 invocation
                         .console()
                         .out()
@@ -32,8 +32,8 @@ final class InterruptMessage implements AutoCloseable {
     }
 
     /** Suppresses the message while everything has converged. */
-    void needless(boolean converged) {
-        needless.set(converged);
+    void suppress(boolean converged) {
+        suppressed.set(converged);
     }
 
     @Override

@@ -29,16 +29,16 @@ public final class Progress {
 
     /** Returns when the service has converged; fails if its update or rollback stops, or waits for a failed service. */
     public void await(String serviceId) {
-        try (var farewell = new InterruptMessage(invocation, quiet, "muster service ps " + serviceId, 0)) {
+        try (var onInterrupt = new InterruptMessage(invocation, quiet, "muster service ps " + serviceId, 0)) {
             var convergence = new Convergence(true);
             Map<String, Convergence> dependencies = new HashMap<>();
-            var lastWords = new LastOutput(invocation);
+            var lastOutput = new LastOutput(invocation);
             new Watch(invocation, quiet).until(() -> {
                 Snapshot now = snapshot(serviceId);
-                View own = convergence.look(now, invocation.console().nanos().getAsLong());
+                View own = convergence.observe(now, invocation.console().nanos().getAsLong());
                 var view = new View(own.lines(), own.converged(), own.end().or(() -> blocked(now, dependencies)));
-                farewell.needless(view.converged());
-                return lastWords.add(view);
+                onInterrupt.suppress(view.converged());
+                return lastOutput.add(view);
             });
         }
     }
@@ -52,7 +52,7 @@ public final class Progress {
             if (toComplete) {
                 convergence.expectCompletion();
             }
-            View view = convergence.look(
+            View view = convergence.observe(
                     snapshot(name), invocation.console().nanos().getAsLong());
             if (view.end().orElse(null) instanceof View.End.Failed failed) {
                 return Optional.of(

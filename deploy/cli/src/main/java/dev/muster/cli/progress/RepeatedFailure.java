@@ -54,13 +54,13 @@ final class RepeatedFailure {
     private Optional<Long> throughSinceNanos = Optional.empty();
 
     /** Ids of ended tasks that do not count as failures in a row. */
-    private Set<String> forgiven = Set.of();
+    private Set<String> ignored = Set.of();
 
-    private boolean forgiving;
+    private boolean ignoreNext;
 
     /** Ignores the failures up to the next snapshot: a dependency that the tasks lacked may be available now. */
-    void forgive() {
-        forgiving = true;
+    void ignorePastFailures() {
+        ignoreNext = true;
     }
 
     /**
@@ -68,17 +68,17 @@ final class RepeatedFailure {
      *
      * @param toComplete whether the tasks are meant to end, like those of a job
      */
-    Optional<View.End> judge(Snapshot now, long nanos, boolean toComplete) {
+    Optional<View.End> check(Snapshot now, long nanos, boolean toComplete) {
         if (now.isUpdating()) {
             return Optional.empty();
         }
-        if (forgiving) {
-            forgiven = now.tasks().stream()
+        if (ignoreNext) {
+            ignored = now.tasks().stream()
                     .filter(task -> !TaskStates.active(task))
                     .map(Task::getId)
                     .collect(Collectors.toUnmodifiableSet());
             earlierRestarts.clear();
-            forgiving = false;
+            ignoreNext = false;
         }
         boolean job = toComplete || isJob(now.service());
         Map<String, List<Task>> places = byPlace(now);
@@ -98,7 +98,7 @@ final class RepeatedFailure {
                 standingSinceNanos.put(place.getKey(), nanos);
             }
             long seen = ended.stream()
-                    .filter(task -> !forgiven.contains(task.getId()))
+                    .filter(task -> !ignored.contains(task.getId()))
                     .count();
             long counted = Math.max(seen, restarts);
             if (tried && counted >= FAILURES) {

@@ -31,7 +31,7 @@ public final class RotationProgress {
 
     /** Returns when every node has the new root. Ctrl-C ends the wait, not the rotation. */
     public void await() {
-        new Watch(invocation, quiet).until(() -> look(cluster(), nodes()));
+        new Watch(invocation, quiet).until(() -> view(cluster(), nodes()));
     }
 
     private Cluster cluster() {
@@ -48,7 +48,7 @@ public final class RotationProgress {
                 .getNodesList();
     }
 
-    static View look(Cluster cluster, List<Node> nodes) {
+    static View view(Cluster cluster, List<Node> nodes) {
         var root = DesiredRoot.of(cluster);
         Predicate<Node> renewed = root::signed;
         Predicate<Node> moved = root::isTrustedBy;
@@ -57,15 +57,15 @@ public final class RotationProgress {
                 "desired root digest", "sha256:" + sha256(root.pem().toByteArray())));
         lines.add(new View.Line("  rotated TLS certificates", count(nodes, renewed)));
         lines.add(new View.Line("  rotated CA certificates", count(nodes, moved)));
-        String away = nodes.stream()
+        String down = nodes.stream()
                 .filter(renewed.and(moved).negate())
                 .filter(node -> node.getStatus().getState() != NodeState.NODE_READY)
                 .map(node -> node.getDescription().getHostname())
                 .sorted()
                 .collect(Collectors.joining(", "));
-        if (!away.isEmpty()) {
+        if (!down.isEmpty()) {
             lines.add(new View.Line(
-                    "  waiting for", away + " (not ready: bring it back, or remove it with `muster node rm`)"));
+                    "  waiting for", down + " (not ready: bring it back, or remove it with `muster node rm`)"));
         }
         boolean done = !cluster.getRootCa().hasRotation() && nodes.stream().allMatch(renewed.and(moved));
         return new View(lines, done, done ? Optional.of(new View.End.Done("")) : Optional.empty());

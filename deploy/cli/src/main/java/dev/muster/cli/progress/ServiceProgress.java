@@ -35,7 +35,7 @@ final class ServiceProgress {
     private final boolean unchanged;
     private final Convergence convergence;
     private View last = new View(List.of(), false, Optional.empty());
-    private String trouble = "";
+    private String problem = "";
     private String notes = "";
     private List<Dependency> awaited = List.of();
 
@@ -67,10 +67,10 @@ final class ServiceProgress {
         return Names.key(dependency.getService()).equals(Names.key(name));
     }
 
-    void look(Snapshot now, long nanos, Instant clock) {
-        last = convergence.look(now, nanos);
+    void observe(Snapshot now, long nanos, Instant clock) {
+        last = convergence.observe(now, nanos);
         notes = now.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
-        trouble = now.tasks().stream()
+        problem = now.tasks().stream()
                 .map(Task::getStatus)
                 .filter(status -> !status.getErr().isEmpty() && status.getState() != TaskState.TASK_RUNNING)
                 .max(Comparator.comparing(status -> Timestamps.instant(status.getTimestamp())))
@@ -78,8 +78,8 @@ final class ServiceProgress {
                 .orElse("");
         awaited = now.awaited();
         idle = now.tasks().stream().noneMatch(TaskStates::active);
-        if (trouble.isEmpty() && now.isUpdating() && !awaited.isEmpty()) {
-            trouble = now.service().getUpdateStatus().getMessage();
+        if (problem.isEmpty() && now.isUpdating() && !awaited.isEmpty()) {
+            problem = now.service().getUpdateStatus().getMessage();
         }
         if (unchanged && last.converged() && isSettled(now) && hasRunLong(now, clock)) {
             last = new View(last.lines(), true, Optional.of(new View.End.Done("unchanged")));
@@ -127,7 +127,7 @@ final class ServiceProgress {
     /** Called when another service has come up: many services fail until a service that they need is running. */
     void retry() {
         if (!done()) {
-            convergence.forgive();
+            convergence.ignorePastFailures();
             last = new View(last.lines(), last.converged(), Optional.empty());
         }
     }
@@ -142,7 +142,7 @@ final class ServiceProgress {
                     case View.End.Failed failed ->
                         failed.message().lines().findFirst().orElse("");
                 })
-                .orElse(last.converged() ? "checking that they keep running" : trouble);
+                .orElse(last.converged() ? "checking that they keep running" : problem);
         return new View.Line(name, overall + (overall.isEmpty() || state.isEmpty() ? "" : ", ") + state + notes);
     }
 

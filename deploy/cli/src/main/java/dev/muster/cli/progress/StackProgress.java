@@ -78,12 +78,12 @@ public final class StackProgress {
         if (progresses.isEmpty()) {
             return;
         }
-        var lastWords = new LastOutput(invocation);
+        var lastOutput = new LastOutput(invocation);
         long began = invocation.console().nanos().getAsLong();
         try (var _ = new InterruptMessage(invocation, quiet, command, INTERRUPTED)) {
             new Watch(invocation, quiet).until(() -> {
-                look(progresses);
-                View view = ServiceProgress.together(List.copyOf(progresses.values()), lastWords::message);
+                observe(progresses);
+                View view = ServiceProgress.together(List.copyOf(progresses.values()), lastOutput::message);
                 long nanos = invocation.console().nanos().getAsLong() - began;
                 if (view.end().isEmpty()
                         && timeout.isPresent()
@@ -95,7 +95,7 @@ public final class StackProgress {
         }
     }
 
-    private void look(Map<String, ServiceProgress> progresses) {
+    private void observe(Map<String, ServiceProgress> progresses) {
         List<String> waitedFor = progresses.entrySet().stream()
                 .filter(progress -> !progress.getValue().ended())
                 .map(Map.Entry::getKey)
@@ -111,7 +111,7 @@ public final class StackProgress {
             String id = waitedFor.get(i);
             var snapshot = new Snapshot(services.get(i), tasks.getOrDefault(id, List.of()), active);
             requireNonNull(progresses.get(id))
-                    .look(snapshot, invocation.console().nanos().getAsLong(), invocation.now());
+                    .observe(snapshot, invocation.console().nanos().getAsLong(), invocation.now());
         }
         if (waitedFor.stream().anyMatch(id -> requireNonNull(progresses.get(id)).done())) {
             progresses.values().forEach(ServiceProgress::retry);

@@ -19,7 +19,7 @@ final class Watch {
     private final Invocation invocation;
     private final boolean quiet;
     private boolean seen;
-    private Optional<Long> silentSinceNanos = Optional.empty();
+    private Optional<Long> failingSinceNanos = Optional.empty();
 
     Watch(Invocation invocation, boolean quiet) {
         this.invocation = invocation;
@@ -27,10 +27,10 @@ final class Watch {
     }
 
     /** Returns when the operation ends; throws if it ends in a failure. */
-    void until(Supplier<View> look) {
+    void until(Supplier<View> source) {
         var screen = new Screen(invocation.console());
         while (true) {
-            Optional<View> view = look(look);
+            Optional<View> view = poll(source);
             if (!quiet) {
                 view.ifPresent(shown -> screen.draw(shown.lines()));
             }
@@ -47,28 +47,28 @@ final class Watch {
      * The current view; empty while the managers have no leader or the daemon restarts. The operation continues
      * meanwhile.
      */
-    private Optional<View> look(Supplier<View> look) {
+    private Optional<View> poll(Supplier<View> source) {
         try {
-            View view = look.get();
+            View view = source.get();
             seen = true;
-            silentSinceNanos = Optional.empty();
+            failingSinceNanos = Optional.empty();
             return Optional.of(view);
         } catch (DaemonFailure failure) {
-            if (!failure.code().equals("unavailable") || isSilentTooLong()) {
+            if (!failure.code().equals("unavailable") || hasFailedTooLong()) {
                 throw failure;
             }
         } catch (UnreachableFailure failure) {
-            if (!seen || isSilentTooLong()) {
+            if (!seen || hasFailedTooLong()) {
                 throw failure;
             }
         }
         return Optional.empty();
     }
 
-    private boolean isSilentTooLong() {
+    private boolean hasFailedTooLong() {
         long now = invocation.console().nanos().getAsLong();
-        long since = silentSinceNanos.orElse(now);
-        silentSinceNanos = Optional.of(since);
+        long since = failingSinceNanos.orElse(now);
+        failingSinceNanos = Optional.of(since);
         return now - since >= TIMEOUT.toNanos();
     }
 

@@ -16,7 +16,7 @@ public final class LikelyService {
     /** The daemon's failure, with a suggestion added if it says that the service does not exist. */
     public static DaemonFailure explained(Invocation invocation, DaemonFailure failure, String name) {
         return failure.isNotFound()
-                ? new DaemonFailure(failure.code(), failure.words() + hint(invocation, name))
+                ? new DaemonFailure(failure.code(), failure.daemonMessage() + hint(invocation, name))
                 : failure;
     }
 

@@ -33,7 +33,7 @@ final class Removals {
      *
      * @param current the service before the update
      */
-    static List<String> inVain(Arguments flags, ServiceSpec current) {
+    static List<String> withoutEffect(Arguments flags, ServiceSpec current) {
         var removals = new Removals(flags);
         var task = current.getTask();
         var container = task.getContainer();

@@ -83,14 +83,15 @@ final class ServiceUpdateCommand {
         try {
             return finish(invocation, send(invocation, request));
         } catch (DaemonFailure failure) {
-            if (!failure.words().endsWith("does not have a previous spec")) {
+            if (!failure.daemonMessage().endsWith("does not have a previous spec")) {
                 throw failure;
             }
             String name = invocation.arguments().first();
             throw new DaemonFailure(
                     failure.code(),
-                    failure.words() + "\nTo return to an earlier revision: `muster service rollback --to REVISION "
-                            + name + "`. `muster service history " + name + "` lists them.");
+                    failure.daemonMessage()
+                            + "\nTo return to an earlier revision: `muster service rollback --to REVISION " + name
+                            + "`. `muster service history " + name + "` lists them.");
         }
     }
 

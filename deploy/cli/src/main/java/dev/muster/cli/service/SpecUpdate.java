@@ -42,7 +42,7 @@ final class SpecUpdate {
     }
 
     ServiceSpec apply(ServiceSpec current) {
-        Removals.inVain(flags, current).forEach(console::warn);
+        Removals.withoutEffect(flags, current).forEach(console::warn);
         ServiceSpec.Builder spec = current.toBuilder();
         spec.getAnnotationsBuilder()
                 .clearLabels()
@@ -145,10 +145,10 @@ final class SpecUpdate {
     }
 
     private void placement(TaskSpec.Builder task) {
-        boolean says = flags.hasAny("constraint-add", "constraint-rm", "placement-pref-add", "placement-pref-rm")
+        boolean given = flags.hasAny("constraint-add", "constraint-rm", "placement-pref-add", "placement-pref-rm")
                 || flags.has("replicas-max-per-node");
         // An empty placement is not the same as none: it would replace every task.
-        if (!says && !(flags.has("image") && task.hasPlacement())) {
+        if (!given && !(flags.has("image") && task.hasPlacement())) {
             return;
         }
         Placement.Builder placement = task.getPlacementBuilder();

@@ -11,7 +11,7 @@ final class StackRefusal {
     private StackRefusal() {}
 
     static String explain(DaemonFailure refusal, Places places) {
-        Optional<Position> at = places.of(refusal.words());
-        return at.map(place -> place + ": " + refusal.words()).orElse(String.valueOf(refusal.getMessage()));
+        Optional<Position> at = places.of(refusal.daemonMessage());
+        return at.map(place -> place + ": " + refusal.daemonMessage()).orElse(String.valueOf(refusal.getMessage()));
     }
 }

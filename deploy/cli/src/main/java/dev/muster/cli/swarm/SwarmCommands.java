@@ -18,7 +18,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.node.NodeNames;
-import dev.muster.cli.node.SilentManagers;
+import dev.muster.cli.node.UnreachableManagers;
 import dev.muster.cli.transport.DaemonFailure;
 import java.util.List;
 
@@ -101,7 +101,7 @@ public final class SwarmCommands {
         String role = response.getRole() == NodeRole.ROLE_MANAGER ? "manager" : "worker";
         invocation.print("This node joined a swarm as a " + role + ".");
         if (response.getRole() == NodeRole.ROLE_MANAGER) {
-            SilentManagers.warn(invocation, SilentManagers.known(invocation));
+            UnreachableManagers.warn(invocation, UnreachableManagers.known(invocation));
         }
         return 0;
     }

@@ -56,7 +56,7 @@ final class SwarmInit {
     }
 
     /** Refuses flags that cannot apply, because an existing cluster keeps the settings that it was created with. */
-    private static void refuseWhatStays(Invocation invocation) {
+    private static void refuseFixedSettings(Invocation invocation) {
         for (String flag : List.of(
                 "availability",
                 "data-path-port",
@@ -83,7 +83,7 @@ final class SwarmInit {
         }
         boolean force = flags.is("force-new-cluster");
         if (force) {
-            refuseWhatStays(invocation);
+            refuseFixedSettings(invocation);
         }
         InitRequest request = InitRequest.newBuilder()
                 .setForceNewCluster(force)
@@ -101,12 +101,12 @@ final class SwarmInit {
         try {
             response = invocation.call(NodeCalls.init(), request);
         } catch (DaemonFailure failure) {
-            boolean ambiguous = AMBIGUOUS.stream().anyMatch(failure.words()::contains)
-                    || failure.words().contains(SEVERAL)
-                    || failure.words().contains("multiple addresses");
-            boolean says = failure.words().contains("--advertise-addr");
+            boolean ambiguous = AMBIGUOUS.stream().anyMatch(failure.daemonMessage()::contains)
+                    || failure.daemonMessage().contains(SEVERAL)
+                    || failure.daemonMessage().contains("multiple addresses");
+            boolean namesFlag = failure.daemonMessage().contains("--advertise-addr");
             throw new CommandFailure(
-                    failure.getMessage() + (ambiguous && !says ? " - specify one with --advertise-addr" : ""));
+                    failure.getMessage() + (ambiguous && !namesFlag ? " - specify one with --advertise-addr" : ""));
         }
         invocation.print("Swarm initialized: current node (" + response.getNodeId() + ") is now a manager.\n");
         try {

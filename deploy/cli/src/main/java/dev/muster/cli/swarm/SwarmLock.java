@@ -14,7 +14,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
-import dev.muster.cli.node.SilentManagers;
+import dev.muster.cli.node.UnreachableManagers;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.util.List;
@@ -53,12 +53,12 @@ final class SwarmLock {
         if (invocation.is("rotate")) {
             ReadModifyWrite.make(() -> rotate(invocation));
             if (!quiet) {
-                // A manager that has just gone down is not yet known as silent, so no warning would name it.
+                // A manager that has just gone down is not yet known as unreachable, so no warning would name it.
                 invocation.print(
                         "Successfully rotated manager unlock key. A manager that was away needs the old one when it"
                                 + " comes back.\n");
             }
-            sayWhoHasTheOldKey(invocation);
+            warnOfManagersWithOldKey(invocation);
         }
         String key = invocation.is("rotate") ? readNew(invocation) : read(invocation);
         if (key.isEmpty()) {
@@ -81,10 +81,10 @@ final class SwarmLock {
     }
 
     /** A manager that is down needs the old key once more. It gets the new key after it was unlocked. */
-    private static void sayWhoHasTheOldKey(Invocation invocation) {
-        List<Node> away = SilentManagers.known(invocation);
-        if (!away.isEmpty()) {
-            String names = away.stream()
+    private static void warnOfManagersWithOldKey(Invocation invocation) {
+        List<Node> unreachable = UnreachableManagers.known(invocation);
+        if (!unreachable.isEmpty()) {
+            String names = unreachable.stream()
                     .map(node -> node.getDescription().getHostname() + " (" + node.getId() + ")")
                     .collect(Collectors.joining(", "));
             invocation

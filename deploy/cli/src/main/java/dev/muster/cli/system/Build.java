@@ -10,24 +10,24 @@ record Build(String version, String commit, String time, String platform) {
     private static final String UNKNOWN = "unknown";
 
     static Build ofThisProgram() {
-        Properties facts = new Properties();
+        Properties properties = new Properties();
         try (InputStream stream = Build.class.getResourceAsStream("build.properties")) {
             if (stream != null) {
-                facts.load(stream);
+                properties.load(stream);
             }
         } catch (IOException _) {
             // Unlikely, since a jar that runs is readable. A missing version is no reason to fail.
         }
         String arch = System.getProperty("os.arch", UNKNOWN);
         return new Build(
-                fact(facts, "version"),
-                fact(facts, "commit"),
-                fact(facts, "time"),
+                property(properties, "version"),
+                property(properties, "commit"),
+                property(properties, "time"),
                 "linux/" + (arch.equals("aarch64") ? "arm64" : arch));
     }
 
-    private static String fact(Properties facts, String name) {
-        String value = facts.getProperty(name, UNKNOWN);
+    private static String property(Properties properties, String name) {
+        String value = properties.getProperty(name, UNKNOWN);
         return value.startsWith("${") || value.isBlank() ? UNKNOWN : value;
     }
 }

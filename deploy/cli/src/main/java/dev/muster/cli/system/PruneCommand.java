@@ -6,7 +6,7 @@ import dev.muster.cli.container.StandaloneCommands;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.image.ImageCommands;
 import dev.muster.cli.network.NetworkPrune;
-import dev.muster.cli.output.Pruned;
+import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.volume.VolumeCommands;
 import java.util.List;
@@ -26,7 +26,7 @@ final class PruneCommand {
     }
 
     private static Flags flags() {
-        return Pruned.flags(new Flags().bool("all", 'a', "Also remove images that have a name"))
+        return Prune.flags(new Flags().bool("all", 'a', "Also remove images that have a name"))
                 .bool("volumes", "Also remove anonymous volumes");
     }
 
@@ -43,12 +43,12 @@ final class PruneCommand {
                 + (all
                         ? "  - all images of this node that no task uses\n"
                         : "  - all images of this node without a name\n");
-        Pruned.confirm(invocation, "system", removed);
+        Prune.confirm(invocation, "system", removed);
         long bytes = StandaloneCommands.prune(invocation, filters);
         pruneNetworks(invocation, filters);
         bytes += volumes ? VolumeCommands.prune(invocation, false, filters) : 0;
         bytes += ImageCommands.prune(invocation, all, filters);
-        Pruned.printSpace(invocation.console(), bytes);
+        Prune.printSpace(invocation.console(), bytes);
         return 0;
     }
 

@@ -97,12 +97,12 @@ final class LocalNames {
         int attributes = in.getShort() & 0xffff;
         int kept = 0;
         ByteArrayOutputStream rest = new ByteArrayOutputStream();
-        LocalNames keeper = new LocalNames(compiled, in, new DataOutputStream(rest));
+        LocalNames copier = new LocalNames(compiled, in, new DataOutputStream(rest));
         for (int i = 0; i < attributes; i++) {
             if (DROPPED.contains(nextName())) {
                 in.position(in.position() + 6 + in.getInt(in.position() + 2));
             } else {
-                keeper.copyAttribute();
+                copier.copyAttribute();
                 kept++;
             }
         }

@@ -21,7 +21,7 @@ interface Connection extends AutoCloseable {
     void waitForever();
 
     /** Whether opening a connection costs so much more than a call that this one should be reused for the next call. */
-    boolean isCostly();
+    boolean isReusable();
 
     @Override
     void close();

@@ -15,13 +15,13 @@ final class Connections implements AutoCloseable {
     private static final Duration MAX_IDLE = Duration.ofSeconds(5);
 
     private final LongSupplier nanos;
-    private final Duration patience;
+    private final Duration timeout;
     private @Nullable Connection idle;
     private long idleSince;
 
-    Connections(LongSupplier nanos, Duration patience) {
+    Connections(LongSupplier nanos, Duration timeout) {
         this.nanos = nanos;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
@@ -38,9 +38,9 @@ final class Connections implements AutoCloseable {
             kept.close();
         }
         return switch (address) {
-            case DaemonAddress.Local local -> UnixChannel.connect(local, nanos, patience);
-            case DaemonAddress.Remote remote -> TlsConnection.connect(remote, patience);
-            case DaemonAddress.Ssh ssh -> SshConnection.connect(ssh, nanos, patience);
+            case DaemonAddress.Local local -> UnixChannel.connect(local, nanos, timeout);
+            case DaemonAddress.Remote remote -> TlsConnection.connect(remote, timeout);
+            case DaemonAddress.Ssh ssh -> SshConnection.connect(ssh, nanos, timeout);
         };
     }
 

@@ -42,9 +42,9 @@ public final class Daemon implements AutoCloseable {
         this(where, nanos, TIMEOUT);
     }
 
-    public Daemon(Supplier<DaemonAddress> where, LongSupplier nanos, Duration patience) {
+    public Daemon(Supplier<DaemonAddress> where, LongSupplier nanos, Duration timeout) {
         this.where = where;
-        this.connections = new Connections(nanos, patience);
+        this.connections = new Connections(nanos, timeout);
     }
 
     /** The daemon's address. It is looked up on first use, because some commands need no daemon. */
@@ -97,7 +97,7 @@ public final class Daemon implements AutoCloseable {
             try {
                 exchange = HttpExchange.send(connection, method, path, contentType, body);
                 answer = exchange.bytes(MAX_BYTES);
-                open = connection.isCostly() && exchange.leavesOpen();
+                open = connection.isReusable() && exchange.leavesOpen();
             } finally {
                 if (open) {
                     connections.keep(connection);

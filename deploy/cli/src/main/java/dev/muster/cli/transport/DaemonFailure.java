@@ -15,12 +15,12 @@ public final class DaemonFailure extends RuntimeException {
                     + " \"'`])");
 
     private final String code;
-    private final String words;
+    private final String daemonMessage;
 
-    public DaemonFailure(String code, String words) {
-        super("Error response from daemon: " + DOCKER.matcher(words).replaceAll("muster "));
+    public DaemonFailure(String code, String daemonMessage) {
+        super("Error response from daemon: " + DOCKER.matcher(daemonMessage).replaceAll("muster "));
         this.code = code;
-        this.words = words;
+        this.daemonMessage = daemonMessage;
     }
 
     /** The error code as the Connect protocol names it, such as {@code not_found}. */
@@ -29,13 +29,13 @@ public final class DaemonFailure extends RuntimeException {
     }
 
     /** The daemon's message, unchanged. */
-    public String words() {
-        return words;
+    public String daemonMessage() {
+        return daemonMessage;
     }
 
     /** Whether somebody else has changed the same object since it was read. */
-    public boolean isOutrun() {
-        return words.equals("update out of sequence");
+    public boolean isVersionConflict() {
+        return daemonMessage.equals("update out of sequence");
     }
 
     public boolean isNotFound() {

@@ -35,7 +35,8 @@ final class HttpExchange {
     /** Sends a request and reads the head of its response. An empty content type means no body. */
     static HttpExchange send(Connection connection, String method, String path, String contentType, byte[] body)
             throws IOException {
-        return send(connection, method, path, connection.isCostly() ? "" : "Connection: close\r\n", contentType, body);
+        return send(
+                connection, method, path, connection.isReusable() ? "" : "Connection: close\r\n", contentType, body);
     }
 
     /** Sends a POST that asks for an upgrade. After the response {@link #UPGRADED}, both sides may send raw data. */

@@ -18,26 +18,26 @@ import java.util.function.LongSupplier;
  */
 final class SshConnection implements Connection {
 
-    private static final int MAX_WORDS = 4 << 10;
+    private static final int MAX_ERROR_BYTES = 4 << 10;
 
     private final DaemonAddress.Ssh address;
     private final Process ssh;
     private final InputStream input;
     private final LongSupplier nanos;
-    private volatile Duration patience;
+    private volatile Duration timeout;
     private volatile long moved;
-    private volatile boolean heard;
+    private volatile boolean answered;
 
-    private SshConnection(DaemonAddress.Ssh address, Process ssh, LongSupplier nanos, Duration patience) {
+    private SshConnection(DaemonAddress.Ssh address, Process ssh, LongSupplier nanos, Duration timeout) {
         this.address = address;
         this.ssh = ssh;
         this.input = new BufferedInputStream(new Watched(ssh.getInputStream()), 16 << 10);
         this.nanos = nanos;
-        this.patience = patience;
+        this.timeout = timeout;
         this.moved = nanos.getAsLong();
     }
 
-    static SshConnection connect(DaemonAddress.Ssh address, LongSupplier nanos, Duration patience) {
+    static SshConnection connect(DaemonAddress.Ssh address, LongSupplier nanos, Duration timeout) {
         Process ssh;
         try {
             var builder = new ProcessBuilder(command(address));
@@ -47,7 +47,7 @@ final class SshConnection implements Connection {
             throw new UnreachableFailure(
                     "Cannot run ssh, which " + address + " needs (package openssh-client): " + failure.getMessage());
         }
-        var connection = new SshConnection(address, ssh, nanos, patience);
+        var connection = new SshConnection(address, ssh, nanos, timeout);
         Thread.ofPlatform().daemon().name("ssh-watch").start(connection::watch);
         return connection;
     }
@@ -75,9 +75,9 @@ final class SshConnection implements Connection {
 
     private void watch() {
         try {
-            long left = patience.toNanos();
+            long left = timeout.toNanos();
             while (!ssh.waitFor(left, TimeUnit.NANOSECONDS)) {
-                left = patience.toNanos() - (nanos.getAsLong() - moved);
+                left = timeout.toNanos() - (nanos.getAsLong() - moved);
                 if (left <= 0) {
                     // Use the handle: Process.destroy would also close the streams and lose their unread data.
                     ssh.toHandle().destroy();
@@ -101,16 +101,16 @@ final class SshConnection implements Connection {
         public int read(byte[] target, int offset, int length) throws IOException {
             int number = received.read(target, offset, length);
             moved = nanos.getAsLong();
-            if (number < 0 && !heard) {
+            if (number < 0 && !answered) {
                 throw refused();
             }
-            heard = true;
+            answered = true;
             return number;
         }
     }
 
     private UnreachableFailure refused() throws IOException {
-        String words = new String(ssh.getErrorStream().readNBytes(MAX_WORDS), StandardCharsets.UTF_8)
+        String words = new String(ssh.getErrorStream().readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8)
                 .replace("\r", "")
                 .strip();
         String hint = words.contains("not found")
@@ -128,7 +128,7 @@ final class SshConnection implements Connection {
             out.flush();
         } catch (IOException failure) {
             // A broken pipe: ssh has ended, and its error output explains more.
-            if (!heard) {
+            if (!answered) {
                 throw refused();
             }
             throw failure;
@@ -148,11 +148,11 @@ final class SshConnection implements Connection {
 
     @Override
     public void waitForever() {
-        patience = Duration.ofDays(36500);
+        timeout = Duration.ofDays(36500);
     }
 
     @Override
-    public boolean isCostly() {
+    public boolean isReusable() {
         return true;
     }
 

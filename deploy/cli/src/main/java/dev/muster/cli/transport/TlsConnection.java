@@ -28,7 +28,7 @@ final class TlsConnection implements Connection {
     private final DaemonAddress.Remote address;
     private final SSLSocket socket;
     private final InputStream input;
-    private boolean heard;
+    private boolean answered;
 
     private TlsConnection(DaemonAddress.Remote address, SSLSocket socket) throws IOException {
         this.address = address;
@@ -36,9 +36,9 @@ final class TlsConnection implements Connection {
         this.input = new BufferedInputStream(new Explained(socket.getInputStream()), 16 << 10);
     }
 
-    static TlsConnection connect(DaemonAddress.Remote address, Duration patience) throws IOException {
+    static TlsConnection connect(DaemonAddress.Remote address, Duration timeout) throws IOException {
         var factory = TlsCredentials.context(address.tls()).getSocketFactory();
-        Duration first = patience.compareTo(CONNECT_TIMEOUT) < 0 ? patience : CONNECT_TIMEOUT;
+        Duration first = timeout.compareTo(CONNECT_TIMEOUT) < 0 ? timeout : CONNECT_TIMEOUT;
         Socket plain = dial(address, first);
         try {
             plain.setSoTimeout((int) first.toMillis());
@@ -49,7 +49,7 @@ final class TlsConnection implements Connection {
                 socket.setSSLParameters(parameters);
             }
             socket.startHandshake();
-            socket.setSoTimeout((int) patience.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
             return new TlsConnection(address, socket);
         } catch (IOException failure) {
             plain.close();
@@ -117,7 +117,7 @@ final class TlsConnection implements Connection {
      * failures stay unchanged.
      */
     private IOException end(IOException failure) {
-        if (heard) {
+        if (answered) {
             return failure;
         }
         throw new UnreachableFailure("The Muster daemon at " + address
@@ -139,10 +139,10 @@ final class TlsConnection implements Connection {
         public int read(byte[] target, int offset, int length) throws IOException {
             try {
                 int number = encrypted.read(target, offset, length);
-                if (number < 0 && !heard) {
+                if (number < 0 && !answered) {
                     throw end(new EOFException());
                 }
-                heard = true;
+                answered = true;
                 return number;
             } catch (SSLException failure) {
                 throw explain(address, failure);
@@ -183,7 +183,7 @@ final class TlsConnection implements Connection {
     }
 
     @Override
-    public boolean isCostly() {
+    public boolean isReusable() {
         return true;
     }
 

@@ -23,20 +23,20 @@ final class UnixChannel implements Connection {
     private final Selector selector;
     private final LongSupplier nanos;
     private final ByteBuffer incoming = ByteBuffer.allocate(16 << 10).flip();
-    private Optional<Duration> patience;
+    private Optional<Duration> timeout;
 
-    private UnixChannel(SocketChannel channel, Selector selector, LongSupplier nanos, Duration patience) {
+    private UnixChannel(SocketChannel channel, Selector selector, LongSupplier nanos, Duration timeout) {
         this.channel = channel;
         this.selector = selector;
         this.nanos = nanos;
-        this.patience = Optional.of(patience);
+        this.timeout = Optional.of(timeout);
     }
 
-    static UnixChannel connect(DaemonAddress.Local address, LongSupplier nanos, Duration patience) throws IOException {
+    static UnixChannel connect(DaemonAddress.Local address, LongSupplier nanos, Duration timeout) throws IOException {
         SocketChannel channel = open(address);
         try {
             channel.configureBlocking(false);
-            return new UnixChannel(channel, Selector.open(), nanos, patience);
+            return new UnixChannel(channel, Selector.open(), nanos, timeout);
         } catch (IOException | RuntimeException failure) {
             channel.close();
             throw failure;
@@ -72,7 +72,7 @@ final class UnixChannel implements Connection {
     /** Stops using the selector, which serves only one thread: from now on one thread may read while another writes. */
     @Override
     public void waitForever() {
-        patience = Optional.empty();
+        timeout = Optional.empty();
         try {
             selector.close();
             channel.configureBlocking(true);
@@ -151,7 +151,7 @@ final class UnixChannel implements Connection {
     }
 
     @Override
-    public boolean isCostly() {
+    public boolean isReusable() {
         return false;
     }
 
@@ -160,10 +160,10 @@ final class UnixChannel implements Connection {
         long start = nanos.getAsLong();
         while (true) {
             long millis = 0;
-            if (patience.isPresent()) {
-                millis = patience.get().toMillis() - (nanos.getAsLong() - start) / 1_000_000;
+            if (timeout.isPresent()) {
+                millis = timeout.get().toMillis() - (nanos.getAsLong() - start) / 1_000_000;
                 if (millis <= 0) {
-                    throw new IOException("no answer within " + patience.get().toSeconds() + " s");
+                    throw new IOException("no answer within " + timeout.get().toSeconds() + " s");
                 }
             }
             selector.select(millis);

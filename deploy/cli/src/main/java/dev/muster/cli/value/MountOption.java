@@ -21,10 +21,10 @@ public final class MountOption {
     private final VolumeOptions.Builder volume = VolumeOptions.newBuilder();
     private final Driver.Builder driver = Driver.newBuilder();
     private final TmpfsOptions.Builder tmpfs = TmpfsOptions.newBuilder();
-    private boolean saysBind;
-    private boolean saysVolume;
-    private boolean saysDriver;
-    private boolean saysTmpfs;
+    private boolean hasBind;
+    private boolean hasVolume;
+    private boolean hasDriver;
+    private boolean hasTmpfs;
 
     private MountOption() {}
 
@@ -40,11 +40,11 @@ public final class MountOption {
             switch (field.key()) {
                 case "readonly", "ro" -> mount.setReadOnly(true);
                 case "volume-nocopy" -> {
-                    saysVolume = true;
+                    hasVolume = true;
                     volume.setNoCopy(true);
                 }
                 case "bind-nonrecursive" -> {
-                    saysBind = true;
+                    hasBind = true;
                     bind.setNonRecursive(true);
                 }
                 default -> throw new SyntaxFailure("invalid field '" + field.key() + "' must be a key=value pair");
@@ -65,15 +65,15 @@ public final class MountOption {
     private void putOption(Csv.Field field) {
         String key = field.key();
         if (key.startsWith("bind-")) {
-            saysBind = true;
+            hasBind = true;
             putBind(field);
         } else if (key.startsWith("volume-")) {
             putVolume(field);
         } else if (key.equals("tmpfs-size")) {
-            saysTmpfs = true;
+            hasTmpfs = true;
             tmpfs.setSizeBytes(size(field));
         } else if (key.equals("tmpfs-mode")) {
-            saysTmpfs = true;
+            hasTmpfs = true;
             if (!field.value().matches("[0-7]{1,5}")) {
                 throw invalid(field);
             }
@@ -112,7 +112,7 @@ public final class MountOption {
     }
 
     private void putVolume(Csv.Field field) {
-        saysVolume = true;
+        hasVolume = true;
         String value = field.value();
         int equals = value.indexOf('=');
         String key = equals < 0 ? value : value.substring(0, equals);
@@ -122,11 +122,11 @@ public final class MountOption {
             case "volume-subpath" -> volume.setSubpath(value);
             case "volume-label" -> volume.putLabels(key, right);
             case "volume-driver" -> {
-                saysDriver = true;
+                hasDriver = true;
                 driver.setName(value);
             }
             case "volume-opt" -> {
-                saysDriver = true;
+                hasDriver = true;
                 driver.putOptions(key, right);
             }
             default -> throw new SyntaxFailure("unexpected key '" + field.key() + "'");
@@ -165,27 +165,27 @@ public final class MountOption {
             throw new SyntaxFailure("target is required");
         }
         String type = LetterCase.lower(mount.getType().name());
-        refuseMix("bind", saysBind, type, List.of("bind"));
-        refuseMix("volume", saysVolume, type, List.of("volume", "cluster"));
-        refuseMix("tmpfs", saysTmpfs, type, List.of("tmpfs"));
+        refuseMix("bind", hasBind, type, List.of("bind"));
+        refuseMix("volume", hasVolume, type, List.of("volume", "cluster"));
+        refuseMix("tmpfs", hasTmpfs, type, List.of("tmpfs"));
         refuseMix("image", !mount.getImageSubpath().isEmpty(), type, List.of("image"));
-        if (saysBind) {
+        if (hasBind) {
             mount.setBind(bind);
         }
-        if (saysDriver) {
+        if (hasDriver) {
             volume.setDriver(driver);
         }
-        if (saysVolume) {
+        if (hasVolume) {
             mount.setVolume(volume);
         }
-        if (saysTmpfs) {
+        if (hasTmpfs) {
             mount.setTmpfs(tmpfs);
         }
         return mount.build();
     }
 
-    private static void refuseMix(String prefix, boolean said, String type, List<String> fitting) {
-        if (said && !fitting.contains(type)) {
+    private static void refuseMix(String prefix, boolean given, String type, List<String> allowed) {
+        if (given && !allowed.contains(type)) {
             throw new SyntaxFailure("cannot mix '" + prefix + "-*' options with mount type '" + type + "'");
         }
     }

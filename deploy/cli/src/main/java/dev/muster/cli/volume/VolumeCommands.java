@@ -10,7 +10,7 @@ import dev.muster.cli.json.JsonValue;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
-import dev.muster.cli.output.Pruned;
+import dev.muster.cli.output.Prune;
 import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
@@ -114,9 +114,8 @@ public final class VolumeCommands {
 
     private static int prune(Invocation invocation) {
         boolean all = invocation.is("all");
-        Pruned.confirm(
-                invocation, "volume", (all ? " all" : " anonymous") + " volumes of this node that no task uses.");
-        Pruned.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
+        Prune.confirm(invocation, "volume", (all ? " all" : " anonymous") + " volumes of this node that no task uses.");
+        Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
         return 0;
     }
 
@@ -133,7 +132,7 @@ public final class VolumeCommands {
         }
         var answer = JsonValue.parse(
                 invocation.daemon().json("POST", VOLUMES.part("prune").filters(filters), ""));
-        Pruned.print(invocation.console(), "Deleted Volumes:", answer.texts("VolumesDeleted"));
+        Prune.print(invocation.console(), "Deleted Volumes:", answer.texts("VolumesDeleted"));
         return answer.number("SpaceReclaimed");
     }
 

@@ -55,8 +55,8 @@ class ConvergenceTest {
                 .build();
     }
 
-    private View look(Service service, long seconds, Task... tasks) {
-        return convergence.look(new Snapshot(service, List.of(tasks), NODES), seconds * SECOND);
+    private View observe(Service service, long seconds, Task... tasks) {
+        return convergence.observe(new Snapshot(service, List.of(tasks), NODES), seconds * SECOND);
     }
 
     private static String text(View view) {
@@ -67,33 +67,35 @@ class ConvergenceTest {
 
     @Test
     void convergesWhenAllTasksHaveRunForTheMonitorPeriod() {
-        View starting = look(service(2), 0, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_PREPARING));
+        View starting = observe(service(2), 0, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_PREPARING));
         assertThat(text(starting)).isEqualTo("""
             overall progress: 1 out of 2 tasks
             1/2: running   [==================================================>]
             2/2: preparing [===============================>                   ]\
             """);
         assertThat(starting.converged()).isFalse();
-        View running = look(service(2), 1, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_RUNNING));
+        View running = observe(service(2), 1, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_RUNNING));
         assertThat(text(running)).endsWith("verify: Waiting 5 seconds to verify that tasks are stable...");
         assertThat(running.converged()).isTrue();
         assertThat(running.end()).isEmpty();
-        View later = look(service(2), 4, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_RUNNING));
+        View later = observe(service(2), 4, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_RUNNING));
         assertThat(text(later)).endsWith("verify: Waiting 2 seconds to verify that tasks are stable...");
-        View done = look(service(2), 6, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_RUNNING));
+        View done = observe(service(2), 6, task(1, TaskState.TASK_RUNNING), task(2, TaskState.TASK_RUNNING));
         assertThat(text(done)).endsWith("verify: Service svc converged");
         assertThat(done.end()).isEqualTo(Optional.of(new End.Done("")));
     }
 
     @Test
     void aFailureWhileVerifyingStartsTheCountAgain() {
-        look(service(1), 0, task(1, TaskState.TASK_RUNNING));
-        View broken = look(service(1), 3, task(1, TaskState.TASK_STARTING));
+        observe(service(1), 0, task(1, TaskState.TASK_RUNNING));
+        View broken = observe(service(1), 3, task(1, TaskState.TASK_STARTING));
         assertThat(text(broken)).endsWith("verify: Detected task failure");
-        View again = look(service(1), 6, task(1, TaskState.TASK_RUNNING));
+        View again = observe(service(1), 6, task(1, TaskState.TASK_RUNNING));
         assertThat(text(again)).endsWith("verify: Waiting 5 seconds to verify that tasks are stable...");
-        assertThat(look(service(1), 10, task(1, TaskState.TASK_RUNNING)).end()).isEmpty();
-        assertThat(look(service(1), 11, task(1, TaskState.TASK_RUNNING)).end()).isPresent();
+        assertThat(observe(service(1), 10, task(1, TaskState.TASK_RUNNING)).end())
+                .isEmpty();
+        assertThat(observe(service(1), 11, task(1, TaskState.TASK_RUNNING)).end())
+                .isPresent();
     }
 
     @Test
@@ -103,14 +105,14 @@ class ConvergenceTest {
                         .setUpdate(UpdateConfig.newBuilder()
                                 .setMonitor(Duration.newBuilder().setSeconds(1))))
                 .build();
-        look(service, 0, task(1, TaskState.TASK_RUNNING));
-        assertThat(look(service, 1, task(1, TaskState.TASK_RUNNING)).end()).isPresent();
+        observe(service, 0, task(1, TaskState.TASK_RUNNING));
+        assertThat(observe(service, 1, task(1, TaskState.TASK_RUNNING)).end()).isPresent();
     }
 
     @Test
     void nothingToRunIsConverged() {
-        assertThat(look(service(0), 0).converged()).isTrue();
-        assertThat(text(look(service(0), 1))).startsWith("overall progress: 0 out of 0 tasks");
+        assertThat(observe(service(0), 0).converged()).isTrue();
+        assertThat(text(observe(service(0), 1))).startsWith("overall progress: 0 out of 0 tasks");
     }
 
     @Test
@@ -120,7 +122,7 @@ class ConvergenceTest {
                         .setState(TaskState.TASK_FAILED)
                         .setErr("exec:\nno such file " + "x".repeat(100)))
                 .build();
-        assertThat(text(look(service(1), 0, failed)))
+        assertThat(text(observe(service(1), 0, failed)))
                 .isEqualTo("overall progress: 0 out of 1 tasks\n1/1: exec: no such file " + "x".repeat(100));
         Task unplaced = Task.newBuilder()
                 .setSlot(1)
@@ -128,7 +130,7 @@ class ConvergenceTest {
                 .setStatus(
                         TaskStatus.newBuilder().setState(TaskState.TASK_PENDING).setErr("no suitable node"))
                 .build();
-        assertThat(text(look(service(1), 0, unplaced))).endsWith("1/1: no suitable node");
+        assertThat(text(observe(service(1), 0, unplaced))).endsWith("1/1: no suitable node");
     }
 
     @Test
@@ -136,7 +138,7 @@ class ConvergenceTest {
         Task old = task(1, TaskState.TASK_RUNNING).toBuilder()
                 .setDesiredState(TaskState.TASK_SHUTDOWN)
                 .build();
-        View view = look(service(1), 0, old, task(1, TaskState.TASK_ASSIGNED));
+        View view = observe(service(1), 0, old, task(1, TaskState.TASK_ASSIGNED));
         assertThat(text(view)).contains("0 out of 1").contains("1/1: assigned");
         assertThat(view.converged()).isFalse();
     }
@@ -145,7 +147,7 @@ class ConvergenceTest {
     void tasksOnNodesThatAreDownDoNotCount() {
         Task lost =
                 task(1, TaskState.TASK_RUNNING).toBuilder().setNodeId("gone").build();
-        assertThat(look(service(1), 0, lost).converged()).isFalse();
+        assertThat(observe(service(1), 0, lost).converged()).isFalse();
     }
 
     @Test
@@ -153,7 +155,7 @@ class ConvergenceTest {
         Task[] tasks = LongStream.rangeClosed(1, 25)
                 .mapToObj(slot -> task(slot, TaskState.TASK_NEW))
                 .toArray(Task[]::new);
-        assertThat(text(look(service(25), 0, tasks))).isEqualTo("overall progress: 0 out of 25 tasks");
+        assertThat(text(observe(service(25), 0, tasks))).isEqualTo("overall progress: 0 out of 25 tasks");
     }
 
     @ParameterizedTest
@@ -162,7 +164,7 @@ class ConvergenceTest {
         ROLLBACK_PAUSED | service rollback paused: m
         """)
     void aPausedUpdateIsAFailure(UpdateStatus.State state, String message) {
-        View view = look(with(service(1), state, "m"), 0, task(1, TaskState.TASK_RUNNING));
+        View view = observe(with(service(1), state, "m"), 0, task(1, TaskState.TASK_RUNNING));
         assertThat(view.end()).isEqualTo(Optional.of(new End.Failed(message, Optional.empty())));
     }
 
@@ -171,37 +173,37 @@ class ConvergenceTest {
         Service service =
                 service(1).toBuilder().setPreviousSpec(service(2).getSpec()).build();
         View view =
-                look(with(service, UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, task(1, TaskState.TASK_STARTING));
+                observe(with(service, UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, task(1, TaskState.TASK_STARTING));
         assertThat(text(view))
                 .startsWith("overall progress: rolling back update: 0 out of 1 tasks")
                 .contains("rollback: why");
         Service completed = with(service, UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed");
-        look(completed, 1, task(1, TaskState.TASK_RUNNING));
-        assertThat(look(completed, 6, task(1, TaskState.TASK_RUNNING)).end())
+        observe(completed, 1, task(1, TaskState.TASK_RUNNING));
+        assertThat(observe(completed, 6, task(1, TaskState.TASK_RUNNING)).end())
                 .isEqualTo(Optional.of(new End.Done("rollback: rollback completed")));
     }
 
     @Test
     void anUpdateThatHasEndedIsNoSuccessWhileTasksAreMissing() {
         Service service = with(service(2), UpdateStatus.State.COMPLETED, "update completed");
-        look(service, 0, task(1, TaskState.TASK_RUNNING));
-        assertThat(look(service, 60, task(1, TaskState.TASK_RUNNING)).end()).isEmpty();
+        observe(service, 0, task(1, TaskState.TASK_RUNNING));
+        assertThat(observe(service, 60, task(1, TaskState.TASK_RUNNING)).end()).isEmpty();
     }
 
     @Test
     void anUpdateThatWasRolledBackIsAFailureButNotOfALaterDeploy() {
         Task running = task(1, TaskState.TASK_RUNNING);
-        look(with(service(1), UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, running);
+        observe(with(service(1), UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, running);
         Service back = with(service(1), UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed");
-        assertThat(look(back, 1, running).end())
+        assertThat(observe(back, 1, running).end())
                 .containsInstanceOf(End.Failed.class)
                 .get()
                 .asString()
                 .contains("service rolled back: why");
 
         var later = new Convergence(false);
-        later.look(new Snapshot(back, List.of(running), NODES), 0);
-        assertThat(later.look(new Snapshot(back, List.of(running), NODES), 6 * SECOND)
+        later.observe(new Snapshot(back, List.of(running), NODES), 0);
+        assertThat(later.observe(new Snapshot(back, List.of(running), NODES), 6 * SECOND)
                         .end())
                 .contains(new End.Done(""));
     }
@@ -215,11 +217,11 @@ class ConvergenceTest {
                 .getDelayBuilder()
                 .setSeconds(60);
         Task first = task(0, TaskState.TASK_RUNNING);
-        look(with(global.build(), UpdateStatus.State.UPDATING, ""), 0, first);
-        assertThat(look(with(global.build(), UpdateStatus.State.UPDATING, ""), 30, first)
+        observe(with(global.build(), UpdateStatus.State.UPDATING, ""), 0, first);
+        assertThat(observe(with(global.build(), UpdateStatus.State.UPDATING, ""), 30, first)
                         .end())
                 .isEmpty();
-        assertThat(look(with(global.build(), UpdateStatus.State.COMPLETED, ""), 200, first)
+        assertThat(observe(with(global.build(), UpdateStatus.State.COMPLETED, ""), 200, first)
                         .end())
                 .contains(new End.Done(""));
     }
@@ -230,13 +232,13 @@ class ConvergenceTest {
                 .setId("svc")
                 .setSpec(ServiceSpec.newBuilder().setGlobal(GlobalMode.getDefaultInstance()))
                 .build();
-        assertThat(text(look(global, 0))).isEqualTo("overall progress: waiting for new tasks");
+        assertThat(text(observe(global, 0))).isEqualTo("overall progress: waiting for new tasks");
         Task one = task(0, TaskState.TASK_RUNNING);
         Task two = one.toBuilder()
                 .setNodeId("n2")
                 .setStatus(TaskStatus.newBuilder().setState(TaskState.TASK_READY))
                 .build();
-        assertThat(text(look(global, 1, one, two))).isEqualTo("""
+        assertThat(text(observe(global, 1, one, two))).isEqualTo("""
             overall progress: 1 out of 2 tasks
             n1: running   [==================================================>]
             n2: ready     [=====================================>             ]\
@@ -255,14 +257,14 @@ class ConvergenceTest {
         List<Task> tasks = new ArrayList<>();
         tasks.add(ofJob(0, TaskState.TASK_COMPLETE));
         tasks.add(ofJob(1, TaskState.TASK_RUNNING));
-        View view = look(job, 0, tasks.toArray(Task[]::new));
+        View view = observe(job, 0, tasks.toArray(Task[]::new));
         assertThat(text(view)).isEqualTo("""
             job progress: 1 out of 3 complete [================>                                  ]
             active tasks: 1 out of 2 tasks
             1/3: complete  [==================================================>]
             2/3: running   [==================================================>]\
             """);
-        View done = look(
+        View done = observe(
                 job,
                 1,
                 ofJob(0, TaskState.TASK_COMPLETE),

@@ -37,8 +37,8 @@ class FailedDependencyTest {
         return course;
     }
 
-    private static void look(ServiceProgress course, Snapshot snapshot, long seconds) {
-        course.look(snapshot, seconds * 1_000_000_000L, Instant.ofEpochSecond(1000));
+    private static void observe(ServiceProgress course, Snapshot snapshot, long seconds) {
+        course.observe(snapshot, seconds * 1_000_000_000L, Instant.ofEpochSecond(1000));
     }
 
     @ParameterizedTest
@@ -57,9 +57,9 @@ class FailedDependencyTest {
                 spec,
                 update,
                 "node_id: \"n\" desired_state: TASK_SHUTDOWN status { state: TASK_FAILED err: \"exit 1\" }");
-        look(app, APP, 0);
-        look(migrate, failed, 0);
-        look(migrate, failed, 3);
+        observe(app, APP, 0);
+        observe(migrate, failed, 0);
+        observe(migrate, failed, 3);
 
         var view = ServiceProgress.together(
                 List.of(app, migrate, new ServiceProgress("slow", false)), View.End.Failed::message);
@@ -77,10 +77,10 @@ class FailedDependencyTest {
     void aLongMigrationIsDoneOnlyWhenItHasCompleted(boolean unchanged) {
         var migrate = migration(unchanged);
         String task = "node_id: \"n\" desired_state: TASK_RUNNING status { state: TASK_RUNNING }";
-        look(migrate, snapshot("migrate", ONCE, "", task), 0);
-        look(migrate, snapshot("migrate", ONCE, "", task), 60);
+        observe(migrate, snapshot("migrate", ONCE, "", task), 0);
+        observe(migrate, snapshot("migrate", ONCE, "", task), 60);
         assertThat(migrate.ended()).isFalse();
-        look(migrate, snapshot("migrate", ONCE, "", task.replace("RUNNING }", "COMPLETE }")), 61);
+        observe(migrate, snapshot("migrate", ONCE, "", task.replace("RUNNING }", "COMPLETE }")), 61);
         assertThat(migrate.done()).isTrue();
     }
 }

@@ -45,8 +45,8 @@ class RepeatedFailureTest {
                 .build();
     }
 
-    private Optional<View.End> judge(Service service, long seconds, Task... tasks) {
-        return cause.judge(new Snapshot(service, List.of(tasks), Set.of()), seconds * SECOND, false);
+    private Optional<View.End> check(Service service, long seconds, Task... tasks) {
+        return cause.check(new Snapshot(service, List.of(tasks), Set.of()), seconds * SECOND, false);
     }
 
     @Test
@@ -54,9 +54,9 @@ class RepeatedFailureTest {
         Task first = ended(TaskState.TASK_FAILED, "one");
         Task second = ended(TaskState.TASK_FAILED, "two");
         Task next = task(TaskState.TASK_READY, TaskState.TASK_READY, "");
-        assertThat(judge(WEB, 0, first, second, next)).isEmpty();
+        assertThat(check(WEB, 0, first, second, next)).isEmpty();
         Task third = ended(TaskState.TASK_REJECTED, "three");
-        assertThat(judge(WEB, 1, third, first, next, second))
+        assertThat(check(WEB, 1, third, first, next, second))
                 .contains(new View.End.Failed(
                         "task web.1 has failed 3 times, and is tried again: three\n"
                                 + "See `muster service ps --no-trunc web`.",
@@ -73,12 +73,12 @@ class RepeatedFailureTest {
     @Test
     void failuresThatTheClusterKeepsNoTasksOfCountToo() {
         Task starting = task(TaskState.TASK_READY, TaskState.TASK_READY, "");
-        assertThat(judge(WEB, 0, after(7, starting))).isEmpty();
-        assertThat(judge(WEB, 1, after(8, task(TaskState.TASK_RUNNING, TaskState.TASK_RUNNING, ""))))
+        assertThat(check(WEB, 0, after(7, starting))).isEmpty();
+        assertThat(check(WEB, 1, after(8, task(TaskState.TASK_RUNNING, TaskState.TASK_RUNNING, ""))))
                 .as("for a moment")
                 .isEmpty();
-        assertThat(judge(WEB, 2, after(9, starting))).isEmpty();
-        assertThat(judge(WEB, 3, after(9, ended(TaskState.TASK_FAILED, "why")), after(10, starting)))
+        assertThat(check(WEB, 2, after(9, starting))).isEmpty();
+        assertThat(check(WEB, 3, after(9, ended(TaskState.TASK_FAILED, "why")), after(10, starting)))
                 .hasValueSatisfying(
                         end -> assertThat(end.toString()).contains("has failed 3 times, and is tried again: why"));
     }
@@ -87,15 +87,15 @@ class RepeatedFailureTest {
     void aTaskThatIsNotTriedAgainIsNotWaitedForAfterAMoment() {
         Task failed = ended(TaskState.TASK_FAILED, "task: non-zero exit (1)");
         Service once = restarting(RestartPolicy.newBuilder().setCondition(RestartPolicy.Condition.NONE));
-        assertThat(judge(once, 0, failed)).isEmpty();
-        assertThat(judge(once, 2, failed)).isEmpty();
-        assertThat(judge(once, 3, failed).orElseThrow())
+        assertThat(check(once, 0, failed)).isEmpty();
+        assertThat(check(once, 2, failed)).isEmpty();
+        assertThat(check(once, 3, failed).orElseThrow())
                 .isInstanceOfSatisfying(
                         View.End.Failed.class,
                         end -> assertThat(end.message())
                                 .startsWith("task web.1 has failed, and is not tried again: task: non-zero exit (1)"));
         Service twice = restarting(RestartPolicy.newBuilder().setMaxAttempts(2));
-        assertThat(judge(twice, 6, failed)).isPresent();
+        assertThat(check(twice, 6, failed)).isPresent();
     }
 
     private static Service restarting(RestartPolicy.Builder policy) {
@@ -107,9 +107,9 @@ class RepeatedFailureTest {
     @Test
     void aTaskThatIsAlwaysTriedAgainIsWaitedForWhileTheManagersAreBusy() {
         Task failed = ended(TaskState.TASK_REJECTED, "no such path");
-        assertThat(judge(WEB, 0, failed)).isEmpty();
-        assertThat(judge(WEB, 29, failed)).isEmpty();
-        assertThat(judge(WEB, 30, failed)).isPresent();
+        assertThat(check(WEB, 0, failed)).isEmpty();
+        assertThat(check(WEB, 29, failed)).isEmpty();
+        assertThat(check(WEB, 30, failed)).isPresent();
     }
 
     @Test
@@ -118,19 +118,19 @@ class RepeatedFailureTest {
             ended(TaskState.TASK_FAILED, ""), ended(TaskState.TASK_FAILED, ""), ended(TaskState.TASK_FAILED, "")
         };
         Task runs = task(TaskState.TASK_RUNNING, TaskState.TASK_RUNNING, "");
-        assertThat(judge(WEB, 0, failures[0], failures[1], failures[2], runs)).isEmpty();
+        assertThat(check(WEB, 0, failures[0], failures[1], failures[2], runs)).isEmpty();
         Service updating = WEB.toBuilder()
                 .setUpdateStatus(UpdateStatus.newBuilder().setState(UpdateStatus.State.UPDATING))
                 .build();
-        assertThat(judge(updating, 60, failures)).isEmpty();
+        assertThat(check(updating, 60, failures)).isEmpty();
     }
 
     @Test
     void aTaskThatIsToldToStopAfterFailuresIsNoFailure() {
         Task failed = ended(TaskState.TASK_FAILED, "one");
         Task stopping = task(TaskState.TASK_RUNNING, TaskState.TASK_REMOVE, "");
-        assertThat(judge(WEB, 0, failed, stopping)).isEmpty();
-        assertThat(judge(WEB, 60, failed, stopping)).isEmpty();
+        assertThat(check(WEB, 0, failed, stopping)).isEmpty();
+        assertThat(check(WEB, 60, failed, stopping)).isEmpty();
     }
 
     @Test
@@ -141,11 +141,11 @@ class RepeatedFailureTest {
             ended(TaskState.TASK_FAILED, ""),
             task(TaskState.TASK_READY, TaskState.TASK_READY, "")
         };
-        cause.forgive();
-        assertThat(judge(WEB, 0, tasks)).isEmpty();
-        assertThat(judge(WEB, 1, tasks)).isEmpty();
+        cause.ignorePastFailures();
+        assertThat(check(WEB, 0, tasks)).isEmpty();
+        assertThat(check(WEB, 1, tasks)).isEmpty();
         Task next = task(TaskState.TASK_READY, TaskState.TASK_READY, "");
-        assertThat(judge(
+        assertThat(check(
                         WEB,
                         2,
                         tasks[2],
@@ -159,9 +159,9 @@ class RepeatedFailureTest {
     @Test
     void aTaskThatMayEndIsNotWaitedForOnceItHasEndedWell() {
         Task migration = ended(TaskState.TASK_COMPLETE, "");
-        assertThat(judge(WEB, 0, migration)).isEmpty();
-        assertThat(judge(WEB, 4, migration)).isEmpty();
-        assertThat(judge(WEB, 5, migration).orElseThrow()).isInstanceOf(View.End.Done.class);
+        assertThat(check(WEB, 0, migration)).isEmpty();
+        assertThat(check(WEB, 4, migration)).isEmpty();
+        assertThat(check(WEB, 5, migration).orElseThrow()).isInstanceOf(View.End.Done.class);
     }
 
     @Test
@@ -172,7 +172,7 @@ class RepeatedFailureTest {
             ended(TaskState.TASK_COMPLETE, ""),
             task(TaskState.TASK_READY, TaskState.TASK_READY, "")
         };
-        assertThat(judge(WEB, 0, tasks).orElseThrow())
+        assertThat(check(WEB, 0, tasks).orElseThrow())
                 .isInstanceOfSatisfying(
                         View.End.Failed.class,
                         end -> assertThat(end.message())

@@ -34,8 +34,8 @@ class StackProgressTest {
                 Set.of("n"));
     }
 
-    private static void look(ServiceProgress course, Snapshot snapshot, long nanos) {
-        course.look(snapshot, nanos, NOW);
+    private static void observe(ServiceProgress course, Snapshot snapshot, long nanos) {
+        course.observe(snapshot, nanos, NOW);
     }
 
     private View together() {
@@ -50,16 +50,16 @@ class StackProgressTest {
 
     @Test
     void showsALineForEachServiceAndEndsWithTheLast() {
-        look(web, snapshot("", RUNNING), 0);
-        look(api, snapshot("", FAILED), 0);
+        observe(web, snapshot("", RUNNING), 0);
+        observe(api, snapshot("", FAILED), 0);
         assertThat(lines())
                 .containsExactly(
                         "s_web: 1 out of 1 tasks, checking that they keep running",
                         "s_api: 0 out of 1 tasks, no such file");
-        look(web, snapshot("", RUNNING), 2_000_000_000L);
+        observe(web, snapshot("", RUNNING), 2_000_000_000L);
         assertThat(together().end()).isEmpty();
-        look(api, snapshot("", RUNNING), 2_000_000_000L);
-        look(api, snapshot("", RUNNING), 4_000_000_000L);
+        observe(api, snapshot("", RUNNING), 2_000_000_000L);
+        observe(api, snapshot("", RUNNING), 4_000_000_000L);
         assertThat(lines()).containsExactly("s_web: 1 out of 1 tasks, converged", "s_api: 1 out of 1 tasks, converged");
         assertThat(together().end()).contains(new View.End.Done(""));
     }
@@ -67,19 +67,19 @@ class StackProgressTest {
     @Test
     void saysWhatIsToBeKnownOfWhereTasksWerePlaced() {
         String noted = RUNNING + " placement_note: \"empty volume s_db\"";
-        look(web, snapshot("", noted, FAILED + " placement_note: \"earlier\""), 0);
+        observe(web, snapshot("", noted, FAILED + " placement_note: \"earlier\""), 0);
         assertThat(lines()).first().asString().endsWith("checking that they keep running; empty volume s_db");
-        assertThat(new Convergence(true).look(snapshot("", noted), 0).lines())
+        assertThat(new Convergence(true).observe(snapshot("", noted), 0).lines())
                 .last()
                 .isEqualTo(new View.Line("note", "empty volume s_db"));
     }
 
     @Test
     void namesTheServicesWhoseUpdateStopped() {
-        look(web, snapshot("", RUNNING), 0);
-        look(api, snapshot("update_status { state: PAUSED message: \"m\" }", FAILED), 0);
+        observe(web, snapshot("", RUNNING), 0);
+        observe(api, snapshot("update_status { state: PAUSED message: \"m\" }", FAILED), 0);
         assertThat(together().end()).isEmpty();
-        look(web, snapshot("", RUNNING), 2_000_000_000L);
+        observe(web, snapshot("", RUNNING), 2_000_000_000L);
         assertThat(together().end()).contains(new View.End.Failed("s_api: service update paused: m", Optional.empty()));
     }
 
@@ -92,35 +92,35 @@ class StackProgressTest {
             FAILED + " id: \"3\"",
             next + " meta { created_at { seconds: 9 } }"
         };
-        look(api, snapshot("", tasks), 0);
+        observe(api, snapshot("", tasks), 0);
         assertThat(api.ended()).isTrue();
         api.retry();
         assertThat(api.ended()).isFalse();
-        look(api, snapshot("", tasks), 1);
+        observe(api, snapshot("", tasks), 1);
         assertThat(api.ended()).isFalse();
     }
 
     @Test
     void doesNotMonitorTasksThatHaveRunLongEnough() {
         ServiceProgress old = new ServiceProgress("s_old", true);
-        look(old, snapshot("", RUNNING.replace("TASK_RUNNING }", "TASK_RUNNING timestamp { seconds: 99 } }")), 0);
+        observe(old, snapshot("", RUNNING.replace("TASK_RUNNING }", "TASK_RUNNING timestamp { seconds: 99 } }")), 0);
         assertThat(old.done()).isFalse();
-        look(old, snapshot("", RUNNING.replace("TASK_RUNNING }", "TASK_RUNNING timestamp { seconds: 9 } }")), 1);
+        observe(old, snapshot("", RUNNING.replace("TASK_RUNNING }", "TASK_RUNNING timestamp { seconds: 9 } }")), 1);
         assertThat(old.done()).isTrue();
     }
 
     @Test
     void anEarlierPauseIsNoFailureIfAllReplicasAreUpToDate() {
         ServiceProgress old = new ServiceProgress("s_old", true);
-        look(old, snapshot("update_status { state: PAUSED }", RUNNING), 0);
+        observe(old, snapshot("update_status { state: PAUSED }", RUNNING), 0);
         assertThat(old.done()).isTrue();
     }
 
     @Test
     void whenTheTimeIsOverItNamesWhatDoesNotRun() {
-        look(web, snapshot("", RUNNING), 0);
-        look(web, snapshot("", RUNNING), 2_000_000_000L);
-        look(api, snapshot("", FAILED), 0);
+        observe(web, snapshot("", RUNNING), 0);
+        observe(web, snapshot("", RUNNING), 2_000_000_000L);
+        observe(api, snapshot("", FAILED), 0);
         assertThat(ServiceProgress.open(Duration.ofMinutes(2), List.of(web, api)))
                 .isEqualTo("""
             These services have not converged within 2m0s. The deploy goes on in the cluster.
@@ -130,9 +130,9 @@ class StackProgressTest {
 
     @Test
     void theTaskThatPausedAnUpdateSaysWhy() {
-        look(web, snapshot("", RUNNING), 0);
-        look(web, snapshot("", RUNNING), 2_000_000_000L);
-        look(
+        observe(web, snapshot("", RUNNING), 0);
+        observe(web, snapshot("", RUNNING), 2_000_000_000L);
+        observe(
                 api,
                 snapshot("update_status { state: PAUSED message: \"m\" } update_progress { failed_tasks: \"t\" }"),
                 0);

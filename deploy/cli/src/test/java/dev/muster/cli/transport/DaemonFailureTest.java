@@ -36,7 +36,7 @@ class DaemonFailureTest {
 
     @Test
     void keepsTheDaemonsOwnWords() {
-        assertThat(new DaemonFailure("unavailable", "Use \"docker info\"").words())
+        assertThat(new DaemonFailure("unavailable", "Use \"docker info\"").daemonMessage())
                 .isEqualTo("Use \"docker info\"");
     }
 }

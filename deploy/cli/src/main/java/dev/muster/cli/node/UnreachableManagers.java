@@ -10,9 +10,9 @@ import dev.muster.cli.transport.UnreachableFailure;
 import java.util.List;
 
 /** Managers that do not answer. They still count for the majority, so the user has to remove those that are lost for good. */
-public final class SilentManagers {
+public final class UnreachableManagers {
 
-    private SilentManagers() {}
+    private UnreachableManagers() {}
 
     /** The managers among the nodes that do not answer the leader. */
     public static List<Node> among(List<Node> nodes) {
@@ -22,7 +22,7 @@ public final class SilentManagers {
     }
 
     /**
-     * The silent managers of the whole cluster. Empty if the daemon cannot tell: this only adds advice to a command
+     * The unreachable managers of the whole cluster. Empty if the daemon cannot tell: this only adds advice to a command
      * that has succeeded.
      */
     public static List<Node> known(Invocation invocation) {
@@ -35,9 +35,9 @@ public final class SilentManagers {
         }
     }
 
-    /** Prints the silent managers on standard error, with the commands that remove them. */
-    public static void warn(Invocation invocation, List<Node> silent) {
-        for (Node node : silent) {
+    /** Prints the unreachable managers on standard error, with the commands that remove them. */
+    public static void warn(Invocation invocation, List<Node> unreachable) {
+        for (Node node : unreachable) {
             String warning = "WARNING: manager " + node.getDescription().getHostname() + " (" + node.getId()
                     + ") does not answer, and still counts for the majority. If it is gone for good, remove it:\n"
                     + "    muster node demote " + node.getId() + " && muster node rm " + node.getId();

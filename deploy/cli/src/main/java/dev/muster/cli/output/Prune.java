@@ -8,9 +8,9 @@ import dev.muster.cli.flag.Flags;
 import java.util.List;
 
 /** The flags, the question and the output of the prune commands. */
-public final class Pruned {
+public final class Prune {
 
-    private Pruned() {}
+    private Prune() {}
 
     public static Flags flags(Flags before) {
         String help = "Only objects that match label=KEY[=VALUE] or until=TIME";

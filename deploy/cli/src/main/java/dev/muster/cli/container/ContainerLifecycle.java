@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Commands that change the state of containers, one after the other, or show their processes. */
-final class ContainerLife {
-    private ContainerLife() {}
+final class ContainerLifecycle {
+    private ContainerLifecycle() {}
 
     static Flags killFlags() {
         return new Flags().text("signal", 's', "Signal to send (default KILL)");

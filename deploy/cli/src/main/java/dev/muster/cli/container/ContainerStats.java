@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** {@code stats}: the resource usage of containers, shown once or refreshed every second. */
-final class ContainerUse {
+final class ContainerStats {
     private static final Listing LISTING = Listing.columns(
             "ID",
             "CONTAINER ID",
@@ -40,7 +40,7 @@ final class ContainerUse {
     /** Moves the cursor to the upper left corner and clears the screen. */
     private static final String CLEAR = "\u001b[H\u001b[J";
 
-    private ContainerUse() {}
+    private ContainerStats() {}
 
     static Flags flags() {
         return new Flags()
