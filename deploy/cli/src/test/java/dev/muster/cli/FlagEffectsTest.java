@@ -11,15 +11,15 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,11 +35,11 @@ class FlagEffectsTest {
     /** The flags of these commands change the user's files: ContextCommandsTest checks them. */
     private static final Set<String> WITHOUT_DAEMON = Set.of("context create", "context rm", "context update");
 
-    @AutoClose
-    private final FakeDaemon daemon = FakeDaemon.start();
+    /** Commands wait between two polls, and {@code stats} waits for a second: several clients wait at the same time. */
+    private static final int CLIENTS = 8;
 
-    private final List<String> problems = new ArrayList<>();
-    private final Set<String> tried = new TreeSet<>();
+    private final List<String> problems = new CopyOnWriteArrayList<>();
+    private final Set<String> tried = ConcurrentHashMap.newKeySet();
 
     @TempDir
     private Path directory;
@@ -65,23 +65,47 @@ class FlagEffectsTest {
         }
     }
 
-    @BeforeEach
-    void prepare() throws IOException {
-        SampleCluster.answer(daemon);
-        Files.writeString(directory.resolve("root.pem"), SampleCluster.ROOT);
-        Files.writeString(directory.resolve("other.pem"), "-----BEGIN other-----\n");
-        Files.writeString(directory.resolve("vars"), "B=1\n");
-        Files.writeString(directory.resolve("stack.yml"), "services: {web: {image: \"nginx:${TAG:-1}\"}}\n");
-        Files.writeString(directory.resolve("tag.env"), "TAG=2\n");
-        Files.writeString(
-                directory.resolve("compose.yml"),
-                "services: {web: {image: nginx}, debug: {image: nginx, profiles: [debug]}}\n");
-        Files.writeString(
-                directory.resolve("nested.yml"),
-                "services: {web: {image: nginx, environment: {A: '${B:-${C:-d}}'}}}\n");
-        Files.writeString(directory.resolve("other.yml"), "services: {api: {image: nginx}}\n");
-        Files.writeString(
-                directory.resolve("config.json"), "{\"auths\":{\"https://index.docker.io/v1/\":{\"auth\":\"YTpi\"}}}");
+    /** A daemon and a user's files, for one thread. */
+    private static final class Client implements AutoCloseable {
+        private final FakeDaemon daemon = FakeDaemon.start();
+        private final Path directory;
+
+        Client(Path parent) throws IOException {
+            directory = Files.createTempDirectory(parent, "client");
+            SampleCluster.answer(daemon);
+            Files.writeString(directory.resolve("root.pem"), SampleCluster.ROOT);
+            Files.writeString(directory.resolve("other.pem"), "-----BEGIN other-----\n");
+            Files.writeString(directory.resolve("vars"), "B=1\n");
+            Files.writeString(directory.resolve("stack.yml"), "services: {web: {image: \"nginx:${TAG:-1}\"}}\n");
+            Files.writeString(directory.resolve("tag.env"), "TAG=2\n");
+            Files.writeString(
+                    directory.resolve("compose.yml"),
+                    "services: {web: {image: nginx}, debug: {image: nginx, profiles: [debug]}}\n");
+            Files.writeString(
+                    directory.resolve("nested.yml"),
+                    "services: {web: {image: nginx, environment: {A: '${B:-${C:-d}}'}}}\n");
+            Files.writeString(directory.resolve("other.yml"), "services: {api: {image: nginx}}\n");
+            Files.writeString(
+                    directory.resolve("config.json"),
+                    "{\"auths\":{\"https://index.docker.io/v1/\":{\"auth\":\"YTpi\"}}}");
+        }
+
+        Seen run(String line) {
+            int before = daemon.requests().size();
+            List<String> words = List.of(line.strip().split(" +")).stream()
+                    .map(word -> word.replace('_', ' ').replace("@", directory.toString()))
+                    .toList();
+            Map<String, String> environment =
+                    Map.of("MUSTER_HOST", daemon.host(), "DOCKER_CONFIG", directory.toString());
+            Run run = Run.of(words, "a password\n", environment, directory, Terminal.NONE);
+            List<Request> all = daemon.requests();
+            return new Seen(run, all.subList(before, all.size()));
+        }
+
+        @Override
+        public void close() {
+            daemon.close();
+        }
     }
 
     private static List<String> lines() throws IOException {
@@ -93,32 +117,33 @@ class FlagEffectsTest {
         }
     }
 
-    private Seen run(String line) {
-        int before = daemon.requests().size();
-        List<String> words = List.of(line.strip().split(" +")).stream()
-                .map(word -> word.replace('_', ' ').replace("@", directory.toString()))
-                .toList();
-        Map<String, String> environment = Map.of("MUSTER_HOST", daemon.host(), "DOCKER_CONFIG", directory.toString());
-        Run run = Run.of(words, "a password\n", environment, directory, Terminal.NONE);
-        List<Request> all = daemon.requests();
-        return new Seen(run, all.subList(before, all.size()));
-    }
-
     @Test
-    void everyFlagMakesADifferenceOrSaysThatItIsNotSupportedYet() throws IOException {
-        lines().forEach(this::tryEach);
-        Muster.commands()
-                .groups()
-                .forEach((group, branch) -> branch.group()
-                        .get()
-                        .commands()
-                        .forEach(command -> untried(group + " " + command.name(), command)));
+    void everyFlagMakesADifferenceOrSaysThatItIsNotSupportedYet() throws Exception {
+        List<String> lines = lines();
+        try (var threads = Executors.newFixedThreadPool(CLIENTS)) {
+            var shares = IntStream.range(0, CLIENTS)
+                    .mapToObj(first -> threads.submit(() -> tryShare(lines, first)))
+                    .toList();
+            for (var share : shares) {
+                share.get();
+            }
+        }
+        try (var client = new Client(directory)) {
+            Muster.commands()
+                    .groups()
+                    .forEach((group, branch) -> branch.group()
+                            .get()
+                            .commands()
+                            .forEach(command -> untried(client, group + " " + command.name(), command)));
+        }
         assertThat(problems).isEmpty();
     }
 
     @Test
-    void aFlagWithoutEffectWouldBeSeen() {
-        tryEach("service ls [--quiet=false] [--no-such-flag] [--format {{.Name}}|--format={{.Name}}]");
+    void aFlagWithoutEffectWouldBeSeen() throws IOException {
+        try (var client = new Client(directory)) {
+            tryEach(client, "service ls [--quiet=false] [--no-such-flag] [--format {{.Name}}|--format={{.Name}}]");
+        }
         assertThat(problems)
                 .satisfiesExactly(
                         problem -> assertThat(problem).endsWith("--quiet=false: makes no difference"),
@@ -126,17 +151,26 @@ class FlagEffectsTest {
                         problem -> assertThat(problem).endsWith("--format {{.Name}}: makes no difference"));
     }
 
-    private void tryEach(String line) {
+    private Void tryShare(List<String> lines, int first) throws IOException {
+        try (var client = new Client(directory)) {
+            for (int i = first; i < lines.size(); i += CLIENTS) {
+                tryEach(client, lines.get(i));
+            }
+        }
+        return null;
+    }
+
+    private void tryEach(Client client, String line) {
         String bare = BRACKET.matcher(line).replaceAll("");
-        Seen without = run(bare);
-        if (!run(bare).equals(without)) {
+        Seen without = client.run(bare);
+        if (!client.run(bare).equals(without)) {
             problems.add(bare + ": is different each time, so nothing can be seen by it");
         }
         Matcher bracket = BRACKET.matcher(line);
         while (bracket.find()) {
             String[] uses = bracket.group(1).split("\\|", -1);
-            Seen with = run(place(line, bracket, uses[0]));
-            Seen other = uses.length == 1 ? without : run(place(line, bracket, uses[1]));
+            Seen with = client.run(place(line, bracket, uses[0]));
+            Seen other = uses.length == 1 ? without : client.run(place(line, bracket, uses[1]));
             String flag = uses[0].replaceAll("^--([a-z0-9-]+).*", "$1");
             tried.add(line.substring(0, line.indexOf(' ', line.indexOf(' ') + 1)) + " --" + flag);
             if (!with.works()) {
@@ -154,7 +188,7 @@ class FlagEffectsTest {
     }
 
     /** A flag that the file does not name must refuse to be used. */
-    private void untried(String path, Command command) {
+    private void untried(Client client, String path, Command command) {
         if (WITHOUT_DAEMON.contains(path) || path.equals(MAKES_KEYS)) {
             return;
         }
@@ -162,7 +196,10 @@ class FlagEffectsTest {
             String use = path + " --" + flag.name();
             if (!ENDS.contains(use)
                     && !tried.contains(use)
-                    && !run(use + (flag.isBoolean() ? "" : "=1")).run().err().contains(NOT_YET)) {
+                    && !client.run(use + (flag.isBoolean() ? "" : "=1"))
+                            .run()
+                            .err()
+                            .contains(NOT_YET)) {
                 problems.add(use + ": is not in flag-uses.txt");
             }
         }
