@@ -6,17 +6,13 @@ import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CreateServiceResponse;
 import dev.muster.api.GetServiceResponse;
-import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.ListNodesResponse;
-import dev.muster.api.ListSecretsResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
-import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.PortConfig;
 import dev.muster.api.ReplicatedMode;
-import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.ServiceSpec;
@@ -136,14 +132,6 @@ final class SampleDaemon implements AutoCloseable {
             case "ListNodes" ->
                 ListNodesResponse.newBuilder()
                         .addNodes(Node.newBuilder().setId(ID))
-                        .build();
-            case "ListSecrets" ->
-                ListSecretsResponse.newBuilder()
-                        .addSecrets(Secret.newBuilder().setId(ID))
-                        .build();
-            case "ListNetworks" ->
-                ListNetworksResponse.newBuilder()
-                        .addNetworks(Network.newBuilder().setId(ID))
                         .build();
             case "ApplyStack" ->
                 ApplyStackResponse.newBuilder()

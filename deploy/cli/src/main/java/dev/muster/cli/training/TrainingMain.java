@@ -1,10 +1,15 @@
 package dev.muster.cli.training;
 
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Message;
+import dev.muster.api.Node;
+import dev.muster.api.Service;
+import dev.muster.api.Task;
 import dev.muster.cli.Muster;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.console.Console.Terminal;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -12,40 +17,81 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Runs typical commands. The JVM's flags say where the training results are written. */
 public final class TrainingMain {
 
-    /**
-     * The commands that people and scripts run most. Every class that one of them needs is loaded at every start of any
-     * command. So a line that needs many additional classes, as stack files do, costs the other commands more than it
-     * saves.
-     */
-    private static final List<List<String>> LINES = List.of(
-            List.of("--help"),
-            List.of("version"),
-            List.of("service", "ls"),
-            List.of("service", "ls", "--format", "{{.Name}}"),
-            List.of("service", "ps", "web"),
-            List.of("node", "ls"),
-            List.of("stack", "services", "s"),
-            List.of("service", "inspect", "web"));
+    /** The commands that people and scripts run most. A start pays only for those classes of the cache that it uses. */
+    private static final String LINES = """
+        --help
+        version
+        service ls
+        service ls --format {{.Name}}
+        service ps web
+        service inspect web
+        service create --detach --name web --replicas 2 --publish 80:80 --env A=1 --limit-memory 64m busybox
+        service update --detach --env-add A=1 web
+        node ls
+        stack services s
+        stack deploy --compose-file - s
+        inspect --format {{.Spec.Name}} web
+        ps
+        """;
+
+    /** The standard input of each command. */
+    private static final String STACK = """
+        services:
+          web:
+            image: "busybox:${TAG:-1}"
+            command: sleep 1
+            environment: {A: 1}
+            ports: ["80:80"]
+            volumes: [data:/data]
+            networks: [back]
+            depends_on: [db]
+            healthcheck: {test: [CMD, "true"], interval: 1s}
+            deploy:
+              replicas: 2
+              placement: {constraints: [node.role == worker]}
+              resources: {limits: {cpus: "0.5", memory: 64m}}
+              update_config: {order: start-first}
+              restart_policy: {condition: any}
+          db: {image: busybox}
+        networks: {back: {}}
+        volumes: {data: {}}
+        """;
 
     private TrainingMain() {}
 
     public static void main(String[] arguments) throws IOException {
+        Set<String> seen = new HashSet<>();
+        Stream.of(Service.newBuilder(), Task.newBuilder(), Node.newBuilder()).forEach(kind -> loadClasses(kind, seen));
         Path directory = Files.createTempDirectory("muster-training");
         Path socket = directory.resolve("s");
         try (SampleDaemon _ = SampleDaemon.listen(socket)) {
-            for (List<String> line : LINES) {
-                expect(0, line, directory, socket);
+            for (String line : LINES.lines().toList()) {
+                expect(0, List.of(line.split(" ", -1)), directory, socket);
             }
             expect(1, List.of("version"), directory, directory.resolve("none"));
         } finally {
             Files.deleteIfExists(socket);
             Files.delete(directory);
+        }
+    }
+
+    /** Loads the classes that read a message and all messages in it: real answers have more fields than the samples. */
+    private static void loadClasses(Message.Builder message, Set<String> seen) {
+        if (seen.add(message.getDescriptorForType().getFullName())) {
+            for (var field : message.getDescriptorForType().getFields()) {
+                if (field.getJavaType() == JavaType.MESSAGE && !field.isMapField()) {
+                    loadClasses(message.newBuilderForField(field), seen);
+                }
+            }
         }
     }
 
@@ -67,7 +113,7 @@ public final class TrainingMain {
                 new Console(
                         nowhere,
                         nowhere,
-                        InputStream.nullInputStream(),
+                        new ByteArrayInputStream(STACK.getBytes(StandardCharsets.UTF_8)),
                         Terminal.NONE,
                         environment,
                         directory,
