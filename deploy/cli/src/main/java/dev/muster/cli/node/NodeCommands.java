@@ -3,7 +3,6 @@ package dev.muster.cli.node;
 import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
-import dev.muster.api.GetClusterRequest;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
@@ -15,6 +14,7 @@ import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.EachOf;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
@@ -99,7 +99,7 @@ public final class NodeCommands {
         String format = ClientSettings.format(invocation, "nodesFormat");
         // The nodes' TLS status needs an additional call.
         boolean asked = format.contains("TLSStatus") || format.contains("json");
-        Function<Node, String> tls = asked ? root(invocation)::status : _ -> "";
+        Function<Node, String> tls = asked ? DesiredRoot.of(Queries.cluster(invocation))::status : _ -> "";
         boolean table = format.isEmpty() || format.equals("table");
         boolean problems =
                 nodes.stream().anyMatch(node -> !NodeProblems.of(node).isEmpty());
@@ -126,14 +126,6 @@ public final class NodeCommands {
         return all.size() > 1
                 ? all.getFirst() + " (and " + (all.size() - 1) + " more: see node inspect)"
                 : String.join("", all);
-    }
-
-    private static DesiredRoot root(Invocation invocation) {
-        return DesiredRoot.of(invocation
-                .call(
-                        ControlCalls.getCluster(),
-                        GetClusterRequest.newBuilder().setWithoutTokens(true).build())
-                .getCluster());
     }
 
     private static Row row(Node node, String self, String tlsStatus) {
@@ -235,7 +227,7 @@ public final class NodeCommands {
                 .build();
     }
 
-    private static Availability availability(String word) {
+    public static Availability availability(String word) {
         return switch (LetterCase.lower(word)) {
             case "active" -> Availability.AVAILABILITY_ACTIVE;
             case "pause" -> Availability.AVAILABILITY_PAUSE;

@@ -1,10 +1,9 @@
 package dev.muster.cli.node;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.util.List;
@@ -27,9 +26,7 @@ public final class UnreachableManagers {
      */
     public static List<Node> known(Invocation invocation) {
         try {
-            return among(invocation
-                    .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
-                    .getNodesList());
+            return among(Queries.nodes(invocation));
         } catch (DaemonFailure | UnreachableFailure _) {
             return List.of();
         }

@@ -1,13 +1,11 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.Cluster;
-import dev.muster.api.ControlCalls;
-import dev.muster.api.GetClusterRequest;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.node.DesiredRoot;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -31,21 +29,7 @@ public final class RotationProgress {
 
     /** Returns when every node has the new root. Ctrl-C ends the wait, not the rotation. */
     public void await() {
-        new Watch(invocation, quiet).until(() -> view(cluster(), nodes()));
-    }
-
-    private Cluster cluster() {
-        return invocation
-                .call(
-                        ControlCalls.getCluster(),
-                        GetClusterRequest.newBuilder().setWithoutTokens(true).build())
-                .getCluster();
-    }
-
-    private List<Node> nodes() {
-        return invocation
-                .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
-                .getNodesList();
+        new Watch(invocation, quiet).until(() -> view(Queries.cluster(invocation), Queries.nodes(invocation)));
     }
 
     static View view(Cluster cluster, List<Node> nodes) {

@@ -1,10 +1,9 @@
 package dev.muster.cli.service;
 
-import dev.muster.api.ControlCalls;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.LogContext;
 import dev.muster.api.Task;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.output.Words;
 import dev.muster.cli.task.TaskTable;
@@ -59,9 +58,7 @@ final class LogPrefixes {
     private String host(String nodeId) {
         if (!hosts.containsKey(nodeId)) {
             try {
-                invocation
-                        .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
-                        .getNodesList()
+                Queries.nodes(invocation)
                         .forEach(node ->
                                 hosts.put(node.getId(), node.getDescription().getHostname()));
             } catch (DaemonFailure | UnreachableFailure _) {

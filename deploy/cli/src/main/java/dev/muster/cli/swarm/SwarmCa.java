@@ -7,6 +7,7 @@ import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
@@ -69,7 +70,7 @@ final class SwarmCa {
 
     private static UpdateClusterResponse rotate(Invocation invocation) {
         Arguments flags = invocation.arguments();
-        var cluster = SwarmCommands.cluster(invocation).getCluster();
+        var cluster = Queries.cluster(invocation);
         ClusterSpec.Builder spec = cluster.getSpec().toBuilder();
         String certificate = flags.has("ca-cert") ? PemFile.read(flags.text("ca-cert")) : "";
         String key = flags.has("ca-key") ? PemFile.read(flags.text("ca-key")) : "";
@@ -88,8 +89,7 @@ final class SwarmCa {
     }
 
     private static void show(Invocation invocation) {
-        String root = SwarmCommands.cluster(invocation)
-                .getCluster()
+        String root = Queries.cluster(invocation)
                 .getRootCa()
                 .getCertificatePem()
                 .toStringUtf8()

@@ -1,13 +1,10 @@
 package dev.muster.cli.swarm;
 
-import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetClusterRequest;
-import dev.muster.api.GetClusterResponse;
 import dev.muster.api.JoinRequest;
 import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveRequest;
-import dev.muster.api.LetterCase;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
 import dev.muster.api.UpdateClusterRequest;
@@ -15,8 +12,10 @@ import dev.muster.api.UpdateClusterResponse;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.node.NodeCommands;
 import dev.muster.cli.node.NodeNames;
 import dev.muster.cli.node.UnreachableManagers;
 import dev.muster.cli.transport.DaemonFailure;
@@ -77,17 +76,6 @@ public final class SwarmCommands {
                         "File with the token: other users cannot see it in the list of processes");
     }
 
-    static Availability availability(String word) {
-        return switch (LetterCase.lower(word)) {
-            case "active" -> Availability.AVAILABILITY_ACTIVE;
-            case "pause" -> Availability.AVAILABILITY_PAUSE;
-            case "drain" -> Availability.AVAILABILITY_DRAIN;
-            default ->
-                throw new CommandFailure(
-                        "invalid availability \"" + word + "\", only active, pause and drain are supported");
-        };
-    }
-
     private static int join(Invocation invocation) {
         JoinRequest request = JoinRequest.newBuilder()
                 .setListenAddress(invocation.text("listen-addr"))
@@ -95,7 +83,7 @@ public final class SwarmCommands {
                 .setDataPathAddress(invocation.text("data-path-addr"))
                 .addRemoteAddresses(invocation.arguments().first())
                 .setToken(JoinTokenOption.read(invocation))
-                .setAvailability(availability(invocation.text("availability")))
+                .setAvailability(NodeCommands.availability(invocation.text("availability")))
                 .build();
         JoinResponse response = invocation.call(NodeCalls.join(), request);
         String role = response.getRole() == NodeRole.ROLE_MANAGER ? "manager" : "worker";
@@ -144,7 +132,7 @@ public final class SwarmCommands {
 
     private static UpdateClusterResponse rotateToken(Invocation invocation, boolean worker) {
         var request = UpdateClusterRequest.newBuilder()
-                .setVersion(cluster(invocation).getCluster().getMeta().getVersion())
+                .setVersion(Queries.cluster(invocation).getMeta().getVersion())
                 .setRotateWorkerToken(worker)
                 .setRotateManagerToken(!worker)
                 .build();
@@ -158,11 +146,6 @@ public final class SwarmCommands {
             throw new CommandFailure("reading a join token needs the role admin");
         }
         return token;
-    }
-
-    static GetClusterResponse cluster(Invocation invocation) {
-        var request = GetClusterRequest.newBuilder().setWithoutTokens(true).build();
-        return invocation.call(ControlCalls.getCluster(), request);
     }
 
     /** This manager's own address, as others reach it. */

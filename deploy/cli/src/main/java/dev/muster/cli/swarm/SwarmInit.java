@@ -10,6 +10,7 @@ import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.node.NodeCommands;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.net.InetAddress;
@@ -91,7 +92,7 @@ final class SwarmInit {
                 .setAdvertiseAddress(flags.text("advertise-addr"))
                 .setDataPathAddress(flags.text("data-path-addr"))
                 .setDataPathPort((int) port)
-                .setAvailability(SwarmCommands.availability(flags.text("availability")))
+                .setAvailability(NodeCommands.availability(flags.text("availability")))
                 .setAutolock(flags.is("autolock"))
                 .setSpec(spec(flags))
                 .addAllDefaultAddressPools(flags.list("default-addr-pool"))

@@ -11,6 +11,7 @@ import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.console.Question;
 import dev.muster.cli.flag.Flags;
@@ -69,7 +70,7 @@ final class SwarmLock {
     }
 
     private static UpdateClusterResponse rotate(Invocation invocation) {
-        var cluster = SwarmCommands.cluster(invocation).getCluster();
+        var cluster = Queries.cluster(invocation);
         if (!cluster.getSpec().getAutolock()) {
             throw new CommandFailure("cannot rotate because autolock is not turned on");
         }

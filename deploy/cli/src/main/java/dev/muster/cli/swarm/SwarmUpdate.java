@@ -3,6 +3,7 @@ package dev.muster.cli.swarm;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
@@ -37,7 +38,7 @@ final class SwarmUpdate {
     /** Whether managers are locked from now on. */
     private static boolean change(Invocation invocation) {
         Arguments flags = invocation.arguments();
-        var cluster = SwarmCommands.cluster(invocation).getCluster();
+        var cluster = Queries.cluster(invocation);
         var spec = cluster.getSpec().toBuilder();
         ClusterFlags.apply(flags, spec);
         ExternalCaFlag.apply(flags, spec, "");

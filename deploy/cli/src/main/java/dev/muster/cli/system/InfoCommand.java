@@ -2,11 +2,8 @@ package dev.muster.cli.system;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.ControlCalls;
 import dev.muster.api.Durations;
-import dev.muster.api.GetClusterRequest;
 import dev.muster.api.LetterCase;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.Node;
 import dev.muster.api.NodeInfoResponse;
@@ -15,6 +12,7 @@ import dev.muster.api.RoughDuration;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.node.NodeNames;
@@ -127,14 +125,8 @@ public final class InfoCommand {
 
     /** For a daemon that was not restarted after the command was upgraded: asks the managers through it. */
     private static void ofOlderDaemon(Outline out, Invocation invocation) {
-        Cluster cluster = invocation
-                .call(
-                        ControlCalls.getCluster(),
-                        GetClusterRequest.newBuilder().setWithoutTokens(true).build())
-                .getCluster();
-        List<Node> nodes = invocation
-                .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
-                .getNodesList();
+        Cluster cluster = Queries.cluster(invocation);
+        List<Node> nodes = Queries.nodes(invocation);
         int managers = (int) nodes.stream().filter(Node::hasManagerStatus).count();
         cluster(out, cluster, managers, nodes.size());
     }

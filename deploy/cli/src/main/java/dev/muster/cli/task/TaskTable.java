@@ -5,13 +5,13 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
 import dev.muster.api.Ids;
 import dev.muster.api.LetterCase;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
@@ -94,9 +94,7 @@ public final class TaskTable {
 
     private List<Row> rows(List<Task> tasks, Map<String, ServiceRevision> revisions, String format) {
         if (resolve && !tasks.isEmpty()) {
-            invocation
-                    .call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
-                    .getNodesList()
+            Queries.nodes(invocation)
                     .forEach(node ->
                             hosts.put(node.getId(), node.getDescription().getHostname()));
         }
