@@ -1,4 +1,7 @@
-/** JSON as plain Java values, lossless: {@link dev.muster.cli.json.Json}. Depends on Jackson only. */
+/**
+ * JSON as plain Java values, lossless: {@link dev.muster.cli.json.Json}. {@link dev.muster.cli.json.JsonValue} reads
+ * the fields of an answer. Depends on Jackson only.
+ */
 @NullMarked
 package dev.muster.cli.json;
 
