@@ -1,12 +1,10 @@
 package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.LetterCase;
 import dev.muster.docker.request.DockerRequest;
-import dev.muster.http.Exchange;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.HttpFailure;
-import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.gate.Calls;
@@ -24,9 +22,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Serves control calls as routes of the Docker API, with Docker's status codes and error format. A route has the rule of its call. */
-final class DockerRoutes {
-    private static final ObjectMapper JSON = new ObjectMapper();
+/**
+ * Serves control calls as routes of the Docker API, with Docker's status codes and error format. A route has the rule of its call.
+ *
+ * @param control called for each request; throws the error for the caller while this node is not a manager
+ */
+record DockerRoutes(DockerRouter router, Supplier<Control> control) {
 
     /** Errors that Docker's daemon detects before it calls the cluster, and reports in its own words. */
     private static final Set<RpcCode> OWN_WORDS =
@@ -35,26 +36,9 @@ final class DockerRoutes {
     /** Marks the refusal of something that Docker can do, so no client matches on it. */
     private static final String NOT_YET = "not supported yet";
 
-    private final Router router;
-    private final Supplier<Control> control;
-
-    /** @param control called for each request; throws the error for the caller while this node is not a manager */
-    DockerRoutes(Router router, Supplier<Control> control) {
-        this.router = router;
-        this.control = control;
-    }
-
     /** Adds a route that reads. */
     void get(String pattern, Rule rule, BiFunction<Calls, DockerRequest, JsonNode> read) {
-        router.add("GET", pattern, rule, exchange -> {
-            JsonNode body;
-            try {
-                body = read.apply(calls(exchange), new DockerRequest(exchange));
-            } catch (ControlFailure failure) {
-                throw new HttpFailure(failure.code().httpStatus(), failure.text());
-            }
-            respond(exchange, 200, body);
-        });
+        router.get(pattern, rule, request -> read.apply(calls(request), request));
     }
 
     /** Adds a route that reads, with a local response for when this node is not a manager. */
@@ -63,37 +47,30 @@ final class DockerRoutes {
             Rule rule,
             BiFunction<Calls, DockerRequest, JsonNode> read,
             Function<DockerRequest, JsonNode> elsewhere) {
-        router.add("GET", pattern, rule, exchange -> {
-            var request = new DockerRequest(exchange);
-            Optional<Control> manager = manager(control);
-            JsonNode body;
-            try {
-                body = manager.map(asked -> read.apply(new Calls(asked, exchange.caller()), request))
-                        .orElseGet(() -> elsewhere.apply(request));
-            } catch (ControlFailure failure) {
-                throw new HttpFailure(failure.code().httpStatus(), failure.text());
-            }
-            respond(exchange, 200, body);
-        });
+        router.get(
+                pattern,
+                rule,
+                request -> manager()
+                        .map(found ->
+                                read.apply(new Calls(found, request.exchange().caller()), request))
+                        .orElseGet(() -> elsewhere.apply(request)));
     }
 
     /** Adds a route that returns a list, which may be long. */
     void list(String pattern, Rule rule, BiFunction<Calls, DockerRequest, Stream<Json>> read) {
-        router.add("GET", pattern, rule, exchange -> {
-            try {
-                JsonList.send(exchange, read.apply(calls(exchange), new DockerRequest(exchange)));
-            } catch (ControlFailure failure) {
-                throw new HttpFailure(failure.code().httpStatus(), failure.text());
-            }
-        });
+        router.add(
+                "GET",
+                pattern,
+                rule,
+                request -> JsonList.send(request.exchange(), read.apply(calls(request), request)));
     }
 
-    private Calls calls(Exchange exchange) {
-        return new Calls(control.get(), exchange.caller());
+    private Calls calls(DockerRequest request) {
+        return new Calls(control.get(), request.exchange().caller());
     }
 
     /** Empty while this node is not a manager. */
-    private static Optional<Control> manager(Supplier<Control> control) {
+    private Optional<Control> manager() {
         try {
             return Optional.of(control.get());
         } catch (ControlFailure _) {
@@ -114,7 +91,7 @@ final class DockerRoutes {
 
     /** Adds a route that makes a change and responds with a body. */
     void post(String pattern, Rule rule, int status, BiFunction<Calls, DockerRequest, JsonNode> change) {
-        router.add("POST", pattern, rule, exchange -> respond(exchange, status, changed(exchange, change)));
+        router.add("POST", pattern, rule, request -> request.respond(status, changed(request, change)));
     }
 
     /** Adds a route that makes a change, with a local response for when this node is not a manager. */
@@ -127,12 +104,8 @@ final class DockerRoutes {
                 "POST",
                 pattern,
                 rule,
-                exchange -> respond(
-                        exchange,
-                        200,
-                        manager(control).isPresent()
-                                ? changed(exchange, change)
-                                : elsewhere.apply(new DockerRequest(exchange))));
+                request ->
+                        request.respond(manager().isPresent() ? changed(request, change) : elsewhere.apply(request)));
     }
 
     /** Adds a route that makes a change and responds without a body. */
@@ -148,15 +121,15 @@ final class DockerRoutes {
             int status,
             BiConsumer<Calls, DockerRequest> change,
             Consumer<DockerRequest> elsewhere) {
-        router.add(method, pattern, rule, exchange -> {
-            if (manager(control).isEmpty()) {
-                elsewhere.accept(new DockerRequest(exchange));
+        router.add(method, pattern, rule, request -> {
+            if (manager().isEmpty()) {
+                elsewhere.accept(request);
             }
-            changed(exchange, (asked, request) -> {
-                change.accept(asked, request);
+            changed(request, (calls, _) -> {
+                change.accept(calls, request);
                 return status;
             });
-            exchange.respond(status);
+            request.exchange().respond(status);
         });
     }
 
@@ -165,13 +138,9 @@ final class DockerRoutes {
      * send for a long time.
      */
     void stream(String pattern, Rule rule, Streaming send) {
-        router.add("GET", pattern, rule, exchange -> {
-            exchange.onClientGone(Thread.currentThread()::interrupt);
-            try {
-                send.to(calls(exchange), new DockerRequest(exchange));
-            } catch (ControlFailure failure) {
-                throw new HttpFailure(failure.code().httpStatus(), failure.text());
-            }
+        router.add("GET", pattern, rule, request -> {
+            request.interruptOnDisconnect();
+            send.to(calls(request), request);
         });
     }
 
@@ -181,9 +150,9 @@ final class DockerRoutes {
         void to(Calls calls, DockerRequest request) throws IOException;
     }
 
-    private <R> R changed(Exchange exchange, BiFunction<Calls, DockerRequest, R> change) {
+    private <R> R changed(DockerRequest request, BiFunction<Calls, DockerRequest, R> change) {
         try {
-            return change.apply(calls(exchange), new DockerRequest(exchange));
+            return change.apply(calls(request), request);
         } catch (ControlFailure failure) {
             throw new HttpFailure(failure.code().httpStatus(), text(failure));
         }
@@ -198,9 +167,5 @@ final class DockerRoutes {
                 .map(word -> LetterCase.upper(word.substring(0, 1)) + word.substring(1))
                 .collect(Collectors.joining());
         return "rpc error: code = " + code + " desc = " + failure.text();
-    }
-
-    private static void respond(Exchange exchange, int status, JsonNode body) throws IOException {
-        exchange.respond(status, "application/json", JSON.writeValueAsBytes(body));
     }
 }

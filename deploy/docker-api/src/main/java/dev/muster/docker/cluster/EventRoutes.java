@@ -1,12 +1,10 @@
 package dev.muster.docker.cluster;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.Filter;
-import dev.muster.api.Timestamps;
 import dev.muster.docker.cluster.ClusterEvents.Event;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.Pruning;
-import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
@@ -22,8 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /events}: the events of this host, and those of cluster objects in this manager's copy of the state. */
-public final class EventRoutes {
-    private static final ObjectMapper JSON = new ObjectMapper();
+public record EventRoutes(EventFeed feed, InstantSource clock) {
 
     /** Filters that name objects of one kind, by id or name. */
     private static final Set<String> OBJECTS = Set.of(
@@ -37,38 +34,31 @@ public final class EventRoutes {
     /** A stream ends at most this long after the {@code until} time that its client gave. */
     private static final Duration PULSE = Duration.ofSeconds(2);
 
-    private final EventFeed feed;
-    private final InstantSource clock;
-
-    public EventRoutes(EventFeed feed, InstantSource clock) {
-        this.feed = feed;
-        this.clock = clock;
-    }
-
     public void addTo(Router router) {
-        router.add("GET", "/events", Rule.view(ObjectType.OBJECT), new StreamLimit(this::send));
+        router.add(
+                "GET",
+                "/events",
+                Rule.view(ObjectType.OBJECT),
+                new StreamLimit(exchange -> send(new DockerRequest(exchange))));
     }
 
-    private void send(Exchange exchange) throws IOException {
-        exchange.onClientGone(Thread.currentThread()::interrupt);
-        var request = new DockerRequest(exchange);
+    private void send(DockerRequest request) throws IOException {
+        request.interruptOnDisconnect();
         var filters = request.filters();
-        filters.stream()
-                .map(Filter::getKey)
-                .filter(key -> !OBJECTS.contains(key) && !OTHERS.contains(key))
-                .findFirst()
-                .ifPresent(unknown -> {
-                    throw new HttpFailure(400, "invalid filter '" + unknown + "'");
-                });
-        var since = request.time("since").map(Timestamps::instant);
-        var until = request.time("until").map(Timestamps::instant).orElse(FAR);
+        for (Filter filter : filters) {
+            if (!OBJECTS.contains(filter.getKey()) && !OTHERS.contains(filter.getKey())) {
+                throw new HttpFailure(400, "invalid filter '" + filter.getKey() + "'");
+            }
+        }
+        var since = request.time("since");
+        var until = request.time("until").orElse(FAR);
         if (since.isPresent() && until.isBefore(since.get())) {
             throw new HttpFailure(
                     400,
                     "`since` time (" + request.query("since") + ") cannot be after `until` time ("
                             + request.query("until") + ")");
         }
-        try (OutputStream out = exchange.stream(200, "application/json")) {
+        try (OutputStream out = request.exchange().stream(200, "application/json")) {
             var listener = feed.listen(since);
             Duration left;
             do {
@@ -86,7 +76,7 @@ public final class EventRoutes {
         var text = new ByteArrayOutputStream();
         for (Event event : events) {
             if (!event.time().isAfter(until) && filters.stream().allMatch(filter -> matches(event, filter))) {
-                text.writeBytes(JSON.writeValueAsBytes(event.json().node()));
+                text.writeBytes(DockerJson.bytes(event.json().node()));
                 text.write('\n');
             }
         }

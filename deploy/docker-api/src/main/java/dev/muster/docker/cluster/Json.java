@@ -2,10 +2,10 @@ package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
 import dev.muster.api.LetterCase;
+import dev.muster.docker.request.DockerJson;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /** A JSON object under construction in which, as in the API's Go types, empty fields can be left out. */
 final class Json {
-    private final ObjectNode node = JsonNodeFactory.instance.objectNode();
+    private final ObjectNode node = DockerJson.object();
 
     static Json object() {
         return new Json();
@@ -100,13 +100,13 @@ final class Json {
     }
 
     static <T> ArrayNode array(Collection<T> values, Function<T, Json> form) {
-        ArrayNode array = JsonNodeFactory.instance.arrayNode();
+        ArrayNode array = DockerJson.array();
         values.forEach(value -> array.add(form.apply(value).node));
         return array;
     }
 
     static ArrayNode texts(Collection<String> values) {
-        ArrayNode array = JsonNodeFactory.instance.arrayNode();
+        ArrayNode array = DockerJson.array();
         values.forEach(array::add);
         return array;
     }

@@ -6,6 +6,7 @@ import dev.muster.api.GetTaskRequest;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
+import dev.muster.api.Timestamps;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.gate.Calls;
@@ -64,7 +65,7 @@ final class LogRoutes {
         } else if (!tail.isEmpty() && !tail.equals("all")) {
             throw new HttpFailure(400, "invalid tail '" + tail + "': a number of lines, or all");
         }
-        request.time("since").ifPresent(options::setSince);
+        request.time("since").map(Timestamps::of).ifPresent(options::setSince);
         return options.build();
     }
 }

@@ -28,14 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Overlay networks. */
-final class NetworkRoutes {
-    private final NodeNetworks here;
-    private final InstantSource clock;
-
-    NetworkRoutes(NodeNetworks here, InstantSource clock) {
-        this.here = here;
-        this.clock = clock;
-    }
+record NetworkRoutes(NodeNetworks here, InstantSource clock) {
 
     void addTo(DockerRoutes routes) {
         routes.get(

@@ -25,6 +25,7 @@ import dev.muster.docker.form.ClusterForms;
 import dev.muster.docker.form.NetworkForms;
 import dev.muster.docker.form.ServiceForms;
 import dev.muster.docker.form.SharedForms;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerVersion;
 import dev.muster.pki.NodeKeys;
 import dev.muster.pki.Pem;
@@ -73,7 +74,7 @@ public final class ObjectJson {
                 .put(
                         "Spec",
                         isEmpty(endpoint.getSpec())
-                                ? JsonNodeFactory.instance.objectNode()
+                                ? DockerJson.object()
                                 : ServiceForms.ENDPOINT.write(endpoint.getSpec()))
                 .some("Ports", ServiceForms.PORT.writeAll(endpoint.getPortsList()))
                 .some(

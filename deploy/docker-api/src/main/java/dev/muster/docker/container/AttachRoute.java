@@ -1,6 +1,8 @@
 package dev.muster.docker.container;
 
 import dev.muster.api.DetachKeys;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.StreamFrames;
 import dev.muster.http.HttpFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
@@ -13,33 +15,35 @@ import java.util.OptionalLong;
  * Attaches a client to a container's first process. The client gets the output from now on, and can send input if the
  * service keeps standard input open. The container keeps running when the client disconnects.
  */
-final class AttachRoute {
-    private final Containers containers;
+record AttachRoute(Containers containers) {
 
-    AttachRoute(Containers containers) {
-        this.containers = containers;
-    }
-
-    void attach(ContainerHttpRequest asked) throws IOException, InterruptedException {
-        checkKeys(asked.text("detachKeys"));
-        var found = containers.get(asked.id());
+    void attach(DockerRequest request) throws IOException, InterruptedException {
+        // The keys are always checked, although they apply only where a terminal takes input.
+        detachKeys(request.query("detachKeys"));
+        var found = containers.get(request.id());
         var own = containers.standalone(found);
         if (own.isPresent()) {
-            new StandaloneClient(containers, found, own.get(), asked).serve();
+            new StandaloneClient(containers, found, own.get(), request).serve();
             return;
         }
-        var container = containers.running(asked.id());
+        var container = containers.running(request.id());
         containers.events(container).publish("attach");
         boolean raw = container.spec().getTty();
         containers.node().logs().read(container.id(), LogRoute.NO_LINE, _ -> false);
-        var input = input(asked, container);
+        var input = input(request, container);
         var reader = Thread.currentThread();
-        try (var client = asked.exchange().hijack(StreamFrames.contentType(asked, raw))) {
-            asked.endWithClient();
+        try (var client = request.exchange().hijack(StreamFrames.contentType(request, raw))) {
+            request.interruptOnDisconnect();
             var frames = new StreamFrames(client.output(), raw);
             try (var _ = new ClientWatch(client, input, frames, reader::interrupt)) {
-                if (asked.is("stdout") || asked.is("stderr")) {
-                    containers.node().logs().read(container.id(), query(asked), line -> LogRoute.write(frames, line));
+                if (request.isOn("stdout") || request.isOn("stderr")) {
+                    containers
+                            .node()
+                            .logs()
+                            .read(
+                                    container.id(),
+                                    query(request, request.isOn("stream")),
+                                    line -> LogRoute.write(frames, line));
                 } else {
                     containers.await(container);
                 }
@@ -49,27 +53,28 @@ final class AttachRoute {
         }
     }
 
-    /** Validates the detach keys. They apply only where a terminal takes input. */
-    private static void checkKeys(String keys) {
+    static DetachKeys detachKeys(String keys) {
         try {
-            DetachKeys.of(keys);
+            return DetachKeys.of(keys);
         } catch (IllegalArgumentException e) {
             throw new HttpFailure(400, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Optional<StandardInput> input(ContainerHttpRequest asked, TaskContainer container) {
-        return asked.is("stdin") && asked.is("stream") && container.spec().getOpenStdin()
+    private static Optional<StandardInput> input(DockerRequest request, TaskContainer container) {
+        return request.isOn("stdin")
+                        && request.isOn("stream")
+                        && container.spec().getOpenStdin()
                 ? Optional.of(StandardInput.of(container))
                 : Optional.empty();
     }
 
-    private static LogQuery query(ContainerHttpRequest asked) {
+    static LogQuery query(DockerRequest request, boolean follow) {
         return new LogQuery(
-                asked.is("stdout"),
-                asked.is("stderr"),
-                asked.is("stream"),
-                asked.is("logs") ? OptionalLong.empty() : OptionalLong.of(0),
+                request.isOn("stdout"),
+                request.isOn("stderr"),
+                follow,
+                request.isOn("logs") ? OptionalLong.empty() : OptionalLong.of(0),
                 Optional.empty(),
                 Optional.empty());
     }

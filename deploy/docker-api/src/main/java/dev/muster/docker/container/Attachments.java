@@ -7,6 +7,7 @@ import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.http.HttpFailure;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
@@ -52,7 +53,7 @@ public record Attachments(NodeServices node) {
 
     /** The running containers in a network, by id. */
     public ObjectNode members(Containers containers, String networkId) {
-        var members = ContainerHttpRequest.JSON.createObjectNode();
+        var members = DockerJson.object();
         List<TaskContainer> all;
         try {
             all = containers.all();
@@ -81,7 +82,7 @@ public record Attachments(NodeServices node) {
      * @param idsAsAliases before API 1.45, the aliases in an overlay include the short id and the hostname
      */
     ObjectNode json(TaskContainer container, boolean idsAsAliases) {
-        var networks = ContainerHttpRequest.JSON.createObjectNode();
+        var networks = DockerJson.object();
         for (var attachment : of(container)) {
             var network = network(container, attachment);
             var address = address(container, attachment);

@@ -1,5 +1,6 @@
 package dev.muster.docker.container;
 
+import dev.muster.docker.request.StreamFrames;
 import dev.muster.http.Duplex;
 import java.io.IOException;
 import java.time.Duration;

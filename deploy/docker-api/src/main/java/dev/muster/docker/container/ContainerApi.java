@@ -1,8 +1,10 @@
 package dev.muster.docker.container;
 
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
-import dev.muster.http.HttpFailure;
 import dev.muster.http.Route;
 import dev.muster.http.Router;
 import dev.muster.manager.gate.Gate;
@@ -42,52 +44,50 @@ public final class ContainerApi implements Handler {
 
     /** @param host provides the host's total resources */
     public ContainerApi(Containers containers, HostUsage host) {
+        var routes = new DockerRouter(router, ContainerApi::status);
         var life = new LifeRoutes(containers);
         var logs = new LogRoute(containers);
         var stats = new StatsRoute(containers, host);
-        add("GET", "/containers/json", Rule.view(ObjectType.CONTAINER), new ListRoute(containers)::list);
-        add(
+        routes.add("GET", "/containers/json", Rule.view(ObjectType.CONTAINER), new ListRoute(containers)::list);
+        routes.add(
                 "GET",
                 CONTAINER + "/json",
                 Rule.of(UserRole.VIEWER, "ShowValues", ObjectType.CONTAINER).recording(Recorded.CONTAINER_VALUES),
-                asked -> inspect(containers, asked));
-        add("GET", CONTAINER + "/logs", Rule.view(ObjectType.CONTAINER), logs::logs);
-        add("POST", CONTAINER + "/attach", action("AttachContainer"), new AttachRoute(containers)::attach);
-        add("GET", CONTAINER + "/top", operating("TopContainer"), asked -> top(containers, asked));
-        add("GET", CONTAINER + "/stats", Rule.view(ObjectType.CONTAINER), stats::stats);
-        add("POST", CONTAINER + "/wait", operating("WaitContainer").recording(Recorded.NOTHING), life::await);
-        add("POST", CONTAINER + "/kill", action("KillContainer"), life::kill);
-        add("POST", CONTAINER + "/stop", action("StopContainer"), life::stop);
-        add("POST", CONTAINER + "/restart", action("RestartContainer"), life::restart);
-        add("POST", CONTAINER + "/pause", action("PauseContainer"), life::pause);
-        add("POST", CONTAINER + "/unpause", action("UnpauseContainer"), life::unpause);
-        add("POST", CONTAINER + "/resize", operating("ResizeContainer").recording(Recorded.NOTHING), life::resize);
-        add("POST", CONTAINER + "/start", action("StartContainer"), life::start);
-        add("POST", CONTAINER + "/rename", action("RenameContainer"), life::rename);
-        add("DELETE", CONTAINER, action("RemoveContainer"), life::remove);
-        add(
+                request -> inspect(containers, request));
+        routes.add("GET", CONTAINER + "/logs", Rule.view(ObjectType.CONTAINER), logs::logs);
+        routes.add("POST", CONTAINER + "/attach", action("AttachContainer"), new AttachRoute(containers)::attach);
+        routes.add("GET", CONTAINER + "/top", operating("TopContainer"), request -> top(containers, request));
+        routes.add("GET", CONTAINER + "/stats", Rule.view(ObjectType.CONTAINER), stats::stats);
+        routes.add("POST", CONTAINER + "/wait", operating("WaitContainer").recording(Recorded.NOTHING), life::await);
+        routes.add("POST", CONTAINER + "/kill", action("KillContainer"), life::kill);
+        routes.add("POST", CONTAINER + "/stop", action("StopContainer"), life::stop);
+        routes.add("POST", CONTAINER + "/restart", action("RestartContainer"), life::restart);
+        routes.add("POST", CONTAINER + "/pause", action("PauseContainer"), life::pause);
+        routes.add("POST", CONTAINER + "/unpause", action("UnpauseContainer"), life::unpause);
+        routes.add(
+                "POST", CONTAINER + "/resize", operating("ResizeContainer").recording(Recorded.NOTHING), life::resize);
+        routes.add("POST", CONTAINER + "/start", action("StartContainer"), life::start);
+        routes.add("POST", CONTAINER + "/rename", action("RenameContainer"), life::rename);
+        routes.add("DELETE", CONTAINER, action("RemoveContainer"), life::remove);
+        routes.add(
                 "HEAD",
                 CONTAINER + "/archive",
                 operating("ArchiveContainer"),
                 FileRoutes.of(containers, FileRoutes::status));
-        add("GET", CONTAINER + "/archive", action("CopyFromContainer"), FileRoutes.of(containers, FileRoutes::read));
-        add("PUT", CONTAINER + "/archive", action("CopyToContainer"), FileRoutes.of(containers, FileRoutes::write));
-        add("GET", CONTAINER + "/export", action("ExportContainer"), FileRoutes.of(containers, FileRoutes::export));
-        add(
+        routes.add(
+                "GET",
+                CONTAINER + "/archive",
+                action("CopyFromContainer"),
+                FileRoutes.of(containers, FileRoutes::read));
+        routes.add(
+                "PUT", CONTAINER + "/archive", action("CopyToContainer"), FileRoutes.of(containers, FileRoutes::write));
+        routes.add(
+                "GET", CONTAINER + "/export", action("ExportContainer"), FileRoutes.of(containers, FileRoutes::export));
+        routes.add(
                 "GET",
                 CONTAINER + "/changes",
                 Rule.view(ObjectType.CONTAINER),
                 FileRoutes.of(containers, FileRoutes::changes));
-    }
-
-    /** Answers one kind of request. */
-    @FunctionalInterface
-    interface Answer {
-        void to(ContainerHttpRequest asked) throws IOException, InterruptedException;
-    }
-
-    private void add(String method, String pattern, Rule rule, Answer answer) {
-        router.add(method, pattern, rule, exchange -> failing(() -> answer.to(new ContainerHttpRequest(exchange))));
     }
 
     /** Only operators look into containers: processes reveal their environment, and files may be secret. */
@@ -108,34 +108,18 @@ public final class ContainerApi implements Handler {
         router.handle(exchange);
     }
 
-    /** Something that is done with containers. */
-    @FunctionalInterface
-    public interface Work {
-        void run() throws IOException, InterruptedException;
-    }
-
-    /** Runs the work, and reports failures as Docker's API does. */
-    public static void failing(Work work) throws IOException {
-        try {
-            work.run();
-        } catch (ContainerFailure e) {
-            throw new HttpFailure(status(e.kind()), String.valueOf(e.getMessage()));
-        } catch (RuntimeFailure e) {
-            throw new HttpFailure(
-                    e.temporary() ? 503 : e.kind() == RuntimeFailure.Kind.INVALID ? 400 : 500,
-                    String.valueOf(e.getMessage()));
-        } catch (ImageFailure e) {
-            throw new HttpFailure(e.kind() == ImageFailure.Kind.NOT_FOUND ? 404 : 400, String.valueOf(e.getMessage()));
-        } catch (TaskFailure | OverlayException | VolumeFailure | MountFailure | JournalFailure e) {
-            throw new HttpFailure(TaskFailure.of(e).temporary() ? 500 : 400, String.valueOf(e.getMessage()));
-        } catch (LogFailure e) {
-            throw new HttpFailure(
-                    e.kind() == LogFailure.Kind.UNSUPPORTED ? 501 : e.kind() == LogFailure.Kind.INVALID ? 400 : 500,
-                    String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the client has gone", e);
-        }
+    /** The status with which Docker's API reports a failure. Throws one that is not expected. */
+    static int status(RuntimeException failure) {
+        return switch (failure) {
+            case ContainerFailure e -> status(e.kind());
+            case RuntimeFailure e -> e.temporary() ? 503 : e.kind() == RuntimeFailure.Kind.INVALID ? 400 : 500;
+            case ImageFailure e -> e.kind() == ImageFailure.Kind.NOT_FOUND ? 404 : 400;
+            case TaskFailure _, OverlayException _, VolumeFailure _, MountFailure _, JournalFailure _ ->
+                TaskFailure.of(failure).temporary() ? 500 : 400;
+            case LogFailure e ->
+                e.kind() == LogFailure.Kind.UNSUPPORTED ? 501 : e.kind() == LogFailure.Kind.INVALID ? 400 : 500;
+            default -> throw failure;
+        };
     }
 
     private static int status(ContainerFailure.Kind kind) {
@@ -148,26 +132,26 @@ public final class ContainerApi implements Handler {
         };
     }
 
-    private static void inspect(Containers containers, ContainerHttpRequest asked) throws IOException {
-        var container = containers.get(asked.id());
-        var json = new InspectionJson(containers.node(), container, !asked.speaks(45)).json();
-        if (asked.is("size")) {
+    private static void inspect(Containers containers, DockerRequest request) throws IOException {
+        var container = containers.get(request.id());
+        var json = new InspectionJson(containers.node(), container, request.isOlderThan("1.45")).json();
+        if (request.isOn("size")) {
             SummaryJson.addSize(json, containers, container);
         }
-        asked.answer(json);
+        request.respond(json);
     }
 
-    private static void top(Containers containers, ContainerHttpRequest asked) throws IOException {
-        var container = containers.running(asked.id());
-        var arguments = asked.text("ps_args");
+    private static void top(Containers containers, DockerRequest request) throws IOException {
+        var container = containers.running(request.id());
+        var arguments = request.query("ps_args");
         var table = ProcessTable.of(
                 arguments.isBlank() ? "-ef" : arguments,
                 containers.node().runtime().processes(container.id()));
-        var json = ContainerHttpRequest.JSON.createObjectNode();
+        var json = DockerJson.object();
         var titles = json.putArray("Titles");
         table.titles().forEach(titles::add);
         var processes = json.putArray("Processes");
         table.processes().forEach(words -> words.forEach(processes.addArray()::add));
-        asked.answer(json);
+        request.respond(json);
     }
 }

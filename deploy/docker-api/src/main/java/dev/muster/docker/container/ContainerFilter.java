@@ -1,8 +1,10 @@
 package dev.muster.docker.container;
 
+import dev.muster.api.Filter;
 import dev.muster.api.ImageReference;
 import dev.muster.api.KeySelection;
 import dev.muster.api.LetterCase;
+import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,28 +45,28 @@ final class ContainerFilter {
     /** {@code 80}, {@code 80/tcp}, {@code 8000-8080/udp}. */
     private static final Pattern PORTS = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?(?:/(tcp|udp|sctp))?");
 
-    private final Map<String, List<String>> filters;
+    private final Map<String, List<String>> filters = new TreeMap<>();
     private final Containers containers;
     private final Optional<Instant> before;
     private final Optional<Instant> since;
 
     /** @param all all containers, including those that filters name for comparison */
-    ContainerFilter(Map<String, List<String>> filters, Containers containers, List<TaskContainer> all) {
-        filters.keySet().stream()
-                .filter(key -> !KNOWN.contains(key))
-                .findFirst()
-                .ifPresent(unknown -> {
-                    throw new HttpFailure(400, "invalid filter '" + unknown + "'");
-                });
-        requireWords(filters, "status", STATES);
-        requireWords(filters, "is-task", Set.of("true", "1", "false", "0"));
-        this.filters = filters;
+    ContainerFilter(List<Filter> given, Containers containers, List<TaskContainer> all) {
+        given.forEach(filter -> filters.put(filter.getKey(), filter.getValuesList()));
+        for (String key : filters.keySet()) {
+            if (!KNOWN.contains(key)) {
+                throw new HttpFailure(400, "invalid filter '" + key + "'");
+            }
+        }
+        requireWords("status", STATES);
+        requireWords("is-task", Set.of("true", "1", "false", "0"));
+
         this.containers = containers;
         this.before = madeAt("before", all);
         this.since = madeAt("since", all);
     }
 
-    private static void requireWords(Map<String, List<String>> filters, String key, Set<String> words) {
+    private void requireWords(String key, Set<String> words) {
         for (var value : filters.getOrDefault(key, List.of())) {
             if (!words.contains(value)) {
                 throw new HttpFailure(400, "invalid filter '" + key + "=" + value + "'");
@@ -91,16 +94,10 @@ final class ContainerFilter {
         return filters.entrySet().stream().allMatch(filter -> {
             var values = filter.getValue().stream();
             return filter.getKey().equals("label")
-                    ? values.allMatch(value -> hasLabel(container, value))
+                    ? values.allMatch(value -> Pruning.has(container.labels(), value))
                     : filter.getValue().isEmpty()
                             || values.anyMatch(value -> matches(container, filter.getKey(), value));
         });
-    }
-
-    private static boolean hasLabel(TaskContainer container, String label) {
-        var parts = label.split("=", 2);
-        var value = container.labels().get(parts[0]);
-        return value != null && (parts.length == 1 || value.equals(parts[1]));
     }
 
     private boolean matches(TaskContainer container, String key, String value) {

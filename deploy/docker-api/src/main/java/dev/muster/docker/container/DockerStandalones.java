@@ -1,7 +1,5 @@
 package dev.muster.docker.container;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GetNetworkRequest;
@@ -11,7 +9,9 @@ import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.docker.form.StandaloneForms;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
@@ -43,32 +43,23 @@ import java.util.stream.Stream;
  */
 record DockerStandalones(
         Containers containers, Supplier<Optional<Control>> manager, BiConsumer<String, String> record) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    private interface Answer {
-        void to(DockerRequest request) throws IOException, InterruptedException;
-    }
 
     void addTo(Router router) {
-        add(router, "/containers/create", NodeCalls.createContainer().rule(), this::create);
-        add(router, "/containers/prune", ContainerApi.operating("PruneContainer"), this::prune);
-        add(router, "/containers/{id}/update", ContainerApi.operating("UpdateContainer"), this::update);
-        add(
-                router,
+        var routes = new DockerRouter(router, ContainerApi::status);
+        routes.add("POST", "/containers/create", NodeCalls.createContainer().rule(), this::create);
+        routes.add("POST", "/containers/prune", ContainerApi.operating("PruneContainer"), this::prune);
+        routes.add("POST", "/containers/{id}/update", ContainerApi.operating("UpdateContainer"), this::update);
+        routes.add(
+                "POST",
                 "/networks/{id}/connect",
                 Rule.of(UserRole.OPERATOR, "ConnectNetwork", ObjectType.NETWORK),
                 this::connect);
-        add(
-                router,
+        routes.add(
+                "POST",
                 "/networks/{id}/disconnect",
                 Rule.of(UserRole.OPERATOR, "DisconnectNetwork", ObjectType.NETWORK),
                 this::disconnect);
         new RpcRoutes(router).unary(NodeCalls.createContainer(), this::createByCall);
-    }
-
-    private static void add(Router router, String pattern, Rule rule, Answer answer) {
-        router.add(
-                "POST", pattern, rule, exchange -> ContainerApi.failing(() -> answer.to(new DockerRequest(exchange))));
     }
 
     private String make(StandaloneSpec spec) throws InterruptedException {
@@ -78,15 +69,15 @@ record DockerStandalones(
     }
 
     private CreateContainerResponse createByCall(StandaloneSpec spec) {
-        var response = CreateContainerResponse.newBuilder();
         try {
-            ContainerApi.failing(() -> response.setId(make(spec)));
-        } catch (HttpFailure e) {
-            throw new RpcFailure(e.status() == 404 ? RpcCode.NOT_FOUND : RpcCode.FAILED_PRECONDITION, e.text());
-        } catch (IOException e) {
+            return CreateContainerResponse.newBuilder().setId(make(spec)).build();
+        } catch (RuntimeException e) {
+            var code = ContainerApi.status(e) == 404 ? RpcCode.NOT_FOUND : RpcCode.FAILED_PRECONDITION;
+            throw new RpcFailure(code, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             throw new RpcFailure(RpcCode.UNAVAILABLE, "the daemon is stopping");
         }
-        return response.build();
     }
 
     private void create(DockerRequest request) throws IOException, InterruptedException {
@@ -95,14 +86,14 @@ record DockerStandalones(
             throw new HttpFailure(400, "this node runs containers for linux/amd64, not for " + platform);
         }
         var spec = StandaloneForms.created(request.body()).toBuilder().setName(request.query("name"));
-        var json = JSON.createObjectNode().put("Id", make(spec.build()));
+        var json = DockerJson.object().put("Id", make(spec.build()));
         json.putArray("Warnings");
-        respond(request, 201, json);
+        request.respond(201, json);
     }
 
     private void update(DockerRequest request) throws IOException, InterruptedException {
         changes(request.id(), "service update", "UpdateContainer").update(StandaloneForms.updated(request.body()));
-        respond(request, 200, JSON.createObjectNode().putNull("Warnings"));
+        request.respond(DockerJson.object().putNull("Warnings"));
     }
 
     private StandaloneChanges changes(String container, String instead, String action) {
@@ -131,20 +122,11 @@ record DockerStandalones(
      * a container needs it.
      */
     private Optional<Network> overlay(DockerRequest request) {
-        String reference = request.id();
-        try {
-            return manager.get()
-                    .filter(_ -> PredefinedNetwork.of(reference).isEmpty())
-                    .map(control -> new Calls(control, request.exchange().caller())
-                            .call(
-                                    ControlCalls.getNetwork(),
-                                    GetNetworkRequest.newBuilder()
-                                            .setId(reference)
-                                            .build())
-                            .getNetwork());
-        } catch (RpcFailure e) {
-            throw new HttpFailure(e.code().httpStatus(), e.text());
-        }
+        var get = GetNetworkRequest.newBuilder().setId(request.id()).build();
+        return manager.get()
+                .filter(_ -> PredefinedNetwork.of(request.id()).isEmpty())
+                .map(control -> new Calls(control, request.exchange().caller()))
+                .map(calls -> calls.call(ControlCalls.getNetwork(), get).getNetwork());
     }
 
     private static Set<String> names(Optional<Network> overlay) {
@@ -158,7 +140,7 @@ record DockerStandalones(
         Optional<Network> overlay;
         try {
             overlay = overlay(request);
-        } catch (HttpFailure _) {
+        } catch (RpcFailure _) {
             // A container can also leave a network that has been removed.
             overlay = Optional.empty();
         }
@@ -170,7 +152,7 @@ record DockerStandalones(
     /** Ended containers of services need no pruning: they are removed automatically. */
     private void prune(DockerRequest request) throws IOException, InterruptedException {
         var pruning = Pruning.of(request.filters(), containers.node().clock().instant());
-        var json = JSON.createObjectNode();
+        var json = DockerJson.object();
         var deleted = json.putArray("ContainersDeleted");
         long bytes = 0;
         for (var container : containers.all()) {
@@ -184,7 +166,7 @@ record DockerStandalones(
                 bytes += freed.orElse(0L);
             }
         }
-        respond(request, 200, json.put("SpaceReclaimed", bytes));
+        request.respond(json.put("SpaceReclaimed", bytes));
     }
 
     /**
@@ -200,9 +182,5 @@ record DockerStandalones(
         } catch (ContainerFailure _) {
             return Optional.empty();
         }
-    }
-
-    private static void respond(DockerRequest request, int status, JsonNode body) throws IOException {
-        request.exchange().respond(status, "application/json", JSON.writeValueAsBytes(body));
     }
 }

@@ -1,11 +1,13 @@
 package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.api.DetachKeys;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.TerminalSize;
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.Conversation;
@@ -63,30 +65,23 @@ public final class ExecRoutes {
     }
 
     void addTo(Router router) {
-        router.add(
-                        "POST",
-                        "/containers/{id}/exec",
-                        Rule.of(UserRole.OPERATOR, "ExecContainer", ObjectType.CONTAINER),
-                        exchange -> create(new ContainerHttpRequest(exchange)))
+        var resize = Rule.of(UserRole.OPERATOR, "ResizeExec", ObjectType.OBJECT).recording(Recorded.NOTHING);
+        new DockerRouter(router)
+                .add("POST", "/containers/{id}/exec", ContainerApi.operating("ExecContainer"), this::create)
                 .add(
                         "POST",
                         "/exec/{id}/start",
                         Rule.of(UserRole.OPERATOR, "StartExec", ObjectType.OBJECT),
-                        exchange -> start(new ContainerHttpRequest(exchange)))
-                .add(
-                        "POST",
-                        "/exec/{id}/resize",
-                        Rule.of(UserRole.OPERATOR, "ResizeExec", ObjectType.OBJECT)
-                                .recording(Recorded.NOTHING),
-                        exchange -> resize(new ContainerHttpRequest(exchange)))
-                .add("GET", "/exec/{id}/json", Rule.view(ObjectType.OBJECT), exchange -> {
-                    var asked = new ContainerHttpRequest(exchange);
-                    asked.answer(session(asked).json());
-                });
+                        this::start)
+                .add("POST", "/exec/{id}/resize", resize, this::resize)
+                .get(
+                        "/exec/{id}/json",
+                        Rule.view(ObjectType.OBJECT),
+                        request -> session(request).json());
     }
 
-    private void create(ContainerHttpRequest asked) throws IOException {
-        var body = asked.body();
+    private void create(DockerRequest request) throws IOException {
+        var body = request.options();
         if (texts(body.path("Cmd")).isEmpty()) {
             throw new HttpFailure(400, "No exec command specified");
         }
@@ -95,20 +90,15 @@ public final class ExecRoutes {
                     403,
                     "a command has no more privileges than its container: run a service with --privileged instead");
         }
-        DetachKeys keys;
-        try {
-            keys = DetachKeys.of(body.path("DetachKeys").asText(""));
-        } catch (IllegalArgumentException e) {
-            throw new HttpFailure(400, String.valueOf(e.getMessage()));
-        }
-        var place = way.find(asked.id());
+        var keys = AttachRoute.detachKeys(body.path("DetachKeys").asText(""));
+        var place = way.find(request.id());
         byte[] name = new byte[ID_BYTES];
         random.nextBytes(name);
         var id = HexFormat.of().formatHex(name);
         var streams = new ExecSession.Streams(
                 body.path("AttachStdout").asBoolean(), body.path("AttachStderr").asBoolean());
         keep(new ExecSession(id, place, order(id, place, body), streams, keys));
-        asked.answer(201, ContainerHttpRequest.JSON.createObjectNode().put("Id", id));
+        request.respond(201, DockerJson.object().put("Id", id));
     }
 
     private static ExecOrder order(String id, Place place, JsonNode body) {
@@ -151,19 +141,19 @@ public final class ExecRoutes {
         }
     }
 
-    private ExecSession session(ContainerHttpRequest asked) {
+    private ExecSession session(DockerRequest request) {
         synchronized (sessions) {
-            var session = sessions.get(asked.id());
+            var session = sessions.get(request.id());
             if (session == null) {
-                throw new HttpFailure(404, "No such exec instance: " + asked.id());
+                throw new HttpFailure(404, "No such exec instance: " + request.id());
             }
             return session;
         }
     }
 
-    private void start(ContainerHttpRequest asked) throws IOException {
-        var body = asked.body();
-        var session = session(asked);
+    private void start(DockerRequest request) throws IOException {
+        var body = request.options();
+        var session = session(request);
         if (!session.claim()) {
             throw new HttpFailure(409, "exec command " + session.id() + " has been started already");
         }
@@ -176,23 +166,23 @@ public final class ExecRoutes {
             command = way.open(order);
         } catch (RpcFailure e) {
             session.ended(1);
-            throw new HttpFailure(e.code().httpStatus(), e.text());
+            throw e;
         }
         if (body.path("Detach").asBoolean()) {
             session.startAlone(command);
-            asked.exchange().respond(200);
+            request.exchange().respond(200);
         } else {
-            session.follow(command, asked, body.path("Tty").asBoolean());
+            session.follow(command, request, body.path("Tty").asBoolean());
         }
     }
 
-    private void resize(ContainerHttpRequest asked) throws IOException {
-        var screen = LifeRoutes.screen(asked);
-        session(asked)
+    private void resize(DockerRequest request) throws IOException {
+        var screen = LifeRoutes.screen(request);
+        session(request)
                 .resize(TerminalSize.newBuilder()
                         .setRows(screen.rows())
                         .setColumns(screen.columns())
                         .build());
-        asked.exchange().respond(200);
+        request.exchange().respond(200);
     }
 }

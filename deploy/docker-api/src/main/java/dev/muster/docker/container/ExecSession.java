@@ -8,6 +8,9 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.TerminalSize;
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.StreamFrames;
 import dev.muster.http.Duplex;
 import dev.muster.http.HttpFailure;
 import dev.muster.rpc.Conversation;
@@ -127,11 +130,10 @@ final class ExecSession {
      * Connects the command to its client, until the command ends or the client leaves. A client that does not ask for
      * raw output gets frames, also from a terminal.
      */
-    void follow(Conversation<ExecInput, ExecOutput> command, ContainerHttpRequest asked, boolean raw)
-            throws IOException {
+    void follow(Conversation<ExecInput, ExecOutput> command, DockerRequest request, boolean raw) throws IOException {
         running = Optional.of(command);
         try (command;
-                var client = asked.exchange().hijack(StreamFrames.contentType(asked, raw))) {
+                var client = request.exchange().hijack(StreamFrames.contentType(request, raw))) {
             Thread.ofVirtual().name("exec-client").start(() -> passOn(client, command));
             var frames = new StreamFrames(client.output(), raw);
             for (var next = command.next(); next.isPresent(); next = command.next()) {
@@ -229,11 +231,7 @@ final class ExecSession {
 
     ObjectNode json() {
         var command = order.getCommandList();
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
-                .put("ID", id)
-                .put("Running", runs())
-                .put("ExitCode", exitCode.orElse(null));
+        var json = DockerJson.object().put("ID", id).put("Running", runs()).put("ExitCode", exitCode.orElse(null));
         var process =
                 json.putObject("ProcessConfig").put("tty", order.getTerminal()).put("entrypoint", command.getFirst());
         command.subList(1, command.size()).forEach(process.putArray("arguments")::add);

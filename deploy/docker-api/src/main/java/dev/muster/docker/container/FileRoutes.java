@@ -1,5 +1,8 @@
 package dev.muster.docker.container;
 
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.HttpFailure;
 import dev.muster.tar.TarWriter;
 import dev.muster.worker.container.ContainerFailure;
@@ -37,20 +40,20 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
 
     /** One of the methods below. */
     interface Route {
-        void answer(FileRoutes files, ContainerHttpRequest asked) throws IOException;
+        void answer(FileRoutes files, DockerRequest request) throws IOException;
     }
 
-    static ContainerApi.Answer of(Containers containers, Route route) {
-        return asked -> containers.withFiles(
-                asked.id(), (container, pid) -> route.answer(new FileRoutes(containers, container, pid), asked));
+    static DockerRouter.Action of(Containers containers, Route route) {
+        return request -> containers.withFiles(
+                request.id(), (container, pid) -> route.answer(new FileRoutes(containers, container, pid), request));
     }
 
     private Path root() {
         return Path.of("/proc/" + pid + "/root");
     }
 
-    private static String path(ContainerHttpRequest asked) {
-        var path = asked.text("path");
+    private static String path(DockerRequest request) {
+        var path = request.query("path");
         if (path.isEmpty()) {
             throw new HttpFailure(400, "bad parameter: 'path' cannot be empty");
         }
@@ -58,21 +61,18 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
     }
 
     /** Adds the file's status to the response, because clients read it before the content. */
-    private Place found(ContainerHttpRequest asked, String path) throws IOException {
+    private Place found(DockerRequest request, String path) throws IOException {
         var place = Place.find(root(), path)
                 .orElseThrow(() -> new ContainerFailure(
                         Kind.NOT_FOUND, "Could not find the file " + path + " in container " + container.id()));
         var status = place.status().orElseThrow();
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
+        var json = DockerJson.object()
                 .put("name", name(path))
                 .put("size", status.size())
                 .put("mode", status.goMode())
                 .put("mtime", status.modified().toString())
                 .put("linkTarget", place.name().equals(".") ? "" : Place.target(root(), path));
-        asked.exchange()
-                .responseHeader(
-                        STATUS, Base64.getEncoder().encodeToString(ContainerHttpRequest.JSON.writeValueAsBytes(json)));
+        request.exchange().responseHeader(STATUS, Base64.getEncoder().encodeToString(DockerJson.bytes(json)));
         return place;
     }
 
@@ -85,31 +85,30 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         return name == null ? "/" : name.toString();
     }
 
-    void status(ContainerHttpRequest asked) throws IOException {
-        try (var _ = found(asked, path(asked))) {
-            asked.exchange().respond(200);
+    void status(DockerRequest request) throws IOException {
+        try (var _ = found(request, path(request))) {
+            request.exchange().respond(200);
         }
     }
 
-    void read(ContainerHttpRequest asked) throws IOException {
-        var path = path(asked);
-        try (var place = found(asked, path)) {
+    void read(DockerRequest request) throws IOException {
+        var path = path(request);
+        try (var place = found(request, path)) {
             var name = name(path);
-            send(asked, place, name.equals("/") ? "." : name, Path.of(path), Set.of(), "archive-path");
+            send(request, place, name.equals("/") ? "." : name, Path.of(path), Set.of(), "archive-path");
         }
     }
 
-    void export(ContainerHttpRequest asked) throws IOException {
+    void export(DockerRequest request) throws IOException {
         try (var root = Place.find(root(), "/").orElseThrow()) {
-            send(asked, root, "", Path.of("/"), MountTable.pointsOf(pid), "export");
+            send(request, root, "", Path.of("/"), MountTable.pointsOf(pid), "export");
         }
     }
 
     /** A failure leaves the response without its end, so that no client takes a part for the whole archive. */
-    private void send(
-            ContainerHttpRequest asked, Place place, String entry, Path inside, Set<Path> mounted, String event)
+    private void send(DockerRequest request, Place place, String entry, Path inside, Set<Path> mounted, String event)
             throws IOException {
-        var out = new BufferedOutputStream(asked.exchange().stream(200, ARCHIVE), BUFFER_BYTES);
+        var out = new BufferedOutputStream(request.exchange().stream(200, ARCHIVE), BUFFER_BYTES);
         var writer = new TarWriter(out);
         new TreeReader(writer, mounted).add(place, entry, inside);
         writer.end();
@@ -117,15 +116,15 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         out.close();
     }
 
-    void write(ContainerHttpRequest asked) throws IOException {
-        var path = path(asked);
+    void write(DockerRequest request) throws IOException {
+        var path = path(request);
         try (var _ = Place.find(root(), path + "/.")
                 .orElseThrow(() -> new ContainerFailure(
                         Kind.NOT_FOUND, "Could not find the directory " + path + " in container " + container.id()))) {
-            new TreeWriter(root(), path, asked.is("copyUIDGID") ? Optional.of(user()) : Optional.empty())
-                    .write(unpacked(asked.exchange().body()));
+            new TreeWriter(root(), path, request.isOn("copyUIDGID") ? Optional.of(user()) : Optional.empty())
+                    .write(unpacked(request.exchange().body()));
             containers.events(container).publish("extract-to-dir");
-            asked.exchange().respond(200);
+            request.exchange().respond(200);
         } catch (MountFailure e) {
             throw new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));
         } catch (FileSystemException e) {
@@ -160,13 +159,13 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         return new TreeWriter.Owner(uid, gid);
     }
 
-    void changes(ContainerHttpRequest asked) throws IOException {
-        var json = ContainerHttpRequest.JSON.createArrayNode();
+    void changes(DockerRequest request) throws IOException {
+        var json = DockerJson.array();
         for (var change :
                 ImageDifference.of(containers.node().runtime().disk(container.id()), MountTable.pointsOf(pid))) {
             json.addObject().put("Path", change.path().toString()).put("Kind", number(change.kind()));
         }
-        asked.answer(json);
+        request.respond(json);
     }
 
     private static int number(ImageDifference.Kind kind) {

@@ -6,6 +6,7 @@ import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
 import dev.muster.api.Mount;
 import dev.muster.docker.form.ContainerForms;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.container.StandaloneChanges;
 import dev.muster.worker.container.TaskContainer;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class HostConfigJson {
 
     static ObjectNode of(TaskContainer container) {
         var own = container.own();
-        var json = ContainerHttpRequest.JSON.createObjectNode().put("ContainerIDFile", "");
+        var json = DockerJson.object().put("ContainerIDFile", "");
         InspectionJson.list(
                 json,
                 "Binds",

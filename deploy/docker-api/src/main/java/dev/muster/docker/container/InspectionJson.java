@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.Durations;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.StandaloneContainer;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.container.TaskContainer.State;
 import dev.muster.worker.runtime.ImageConfig;
@@ -23,8 +24,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean idsAsA
 
     ObjectNode json() {
         var command = SummaryJson.command(container);
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
+        var json = DockerJson.object()
                 .put("Id", container.id())
                 .put("Created", container.createdAt().toString())
                 .put("Path", command.isEmpty() ? "" : command.getFirst());
@@ -68,8 +68,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean idsAsA
 
     private ObjectNode state() {
         var state = container.state();
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
+        var json = DockerJson.object()
                 .put("Status", SummaryJson.word(state))
                 .put("Running", container.runs())
                 .put("Paused", state == State.PAUSED)
@@ -103,8 +102,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean idsAsA
     private ObjectNode config() {
         var spec = container.spec();
         var image = container.image().map(found -> found.config());
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
+        var json = DockerJson.object()
                 .put("Hostname", spec.getHostname())
                 .put("Domainname", "")
                 .put("User", or(spec.getUser(), image.map(ImageConfig::user)))
@@ -182,7 +180,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean idsAsA
     }
 
     private static ObjectNode health(HealthConfig health) {
-        var json = ContainerHttpRequest.JSON.createObjectNode();
+        var json = DockerJson.object();
         health.getTestList().forEach(json.putArray("Test")::add);
         if (health.hasInterval()) {
             json.put("Interval", Durations.duration(health.getInterval()).toNanos());
@@ -205,8 +203,7 @@ record InspectionJson(NodeServices node, TaskContainer container, boolean idsAsA
     }
 
     private ObjectNode network() {
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
+        var json = DockerJson.object()
                 .put("Bridge", "")
                 .put("SandboxID", container.id())
                 .put("SandboxKey", container.runs() ? "/proc/" + container.pid() + "/ns/net" : "");

@@ -1,6 +1,8 @@
 package dev.muster.docker.container;
 
 import dev.muster.api.LogStream;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.StreamFrames;
 import dev.muster.http.HttpFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.log.LogLine;
@@ -8,65 +10,52 @@ import dev.muster.worker.log.LogQuery;
 import dev.muster.worker.log.LogSink;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Serves a container's output, also after the container has ended. */
-final class LogRoute {
-    private static final DateTimeFormatter STAMP =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z' ").withZone(ZoneOffset.UTC);
+record LogRoute(Containers containers) {
+
     private static final byte[] NOTHING = {};
 
     static final LogQuery NO_LINE =
             new LogQuery(true, true, false, OptionalLong.of(0), Optional.empty(), Optional.empty());
 
-    private final Containers containers;
-
-    LogRoute(Containers containers) {
-        this.containers = containers;
-    }
-
-    void logs(ContainerHttpRequest asked) throws IOException, InterruptedException {
-        if (!asked.is("stdout") && !asked.is("stderr")) {
+    void logs(DockerRequest request) throws IOException, InterruptedException {
+        if (!request.isOn("stdout") && !request.isOn("stderr")) {
             throw new HttpFailure(400, "Bad parameters: you must choose at least one stream");
         }
-        var container = containers.get(asked.id());
+        var container = containers.get(request.id());
         var query = new LogQuery(
-                asked.is("stdout"),
-                asked.is("stderr"),
-                asked.is("follow")
+                request.isOn("stdout"),
+                request.isOn("stderr"),
+                request.isOn("follow")
                         && (container.runs() || container.standalone().isEmpty()),
-                tail(asked),
-                asked.time("since"),
-                asked.time("until"));
+                tail(request),
+                request.time("since"),
+                request.time("until"));
         var logs = containers.node().logs();
         // Check that the log is readable before the response begins.
         logs.read(container.id(), NO_LINE, _ -> false);
-        asked.endWithClient();
+        request.interruptOnDisconnect();
         boolean raw = container.spec().getTty();
-        try (OutputStream out = asked.exchange().stream(200, StreamFrames.contentType(asked, raw))) {
-            logs.read(container.id(), query, sink(asked, new StreamFrames(out, raw)));
+        try (OutputStream out = request.exchange().stream(200, StreamFrames.contentType(request, raw))) {
+            logs.read(container.id(), query, sink(request, new StreamFrames(out, raw)));
         }
     }
 
-    private static OptionalLong tail(ContainerHttpRequest asked) {
-        var tail = asked.text("tail");
+    private static OptionalLong tail(DockerRequest request) {
+        var tail = request.query("tail");
         // A negative number, or a value that is not a number, means all lines.
         return tail.matches("[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(tail)) : OptionalLong.empty();
     }
 
-    private static LogSink sink(ContainerHttpRequest asked, StreamFrames frames) {
-        boolean timestamps = asked.is("timestamps");
-        boolean details = asked.is("details");
+    private static LogSink sink(DockerRequest request, StreamFrames frames) {
+        boolean timestamps = request.isOn("timestamps");
+        boolean details = request.isOn("details");
         Set<LogStream> continued = EnumSet.noneOf(LogStream.class);
         return line -> {
             boolean begins = !continued.remove(line.stream());
@@ -76,8 +65,8 @@ final class LogRoute {
             return write(
                     frames,
                     line,
-                    begins && timestamps ? STAMP.format(line.time()).getBytes(StandardCharsets.US_ASCII) : NOTHING,
-                    begins && details ? details(line) : NOTHING);
+                    begins && timestamps ? StreamFrames.timestamp(line.time()) : NOTHING,
+                    begins && details ? StreamFrames.details(line.attributes()) : NOTHING);
         };
     }
 
@@ -86,23 +75,10 @@ final class LogRoute {
         try {
             var parts = Arrays.copyOf(before, before.length + 1);
             parts[before.length] = line.bytes().toByteArray();
-            frames.write(line.stream() == LogStream.LOG_STDERR ? StreamFrames.ERRORS : StreamFrames.OUTPUT, parts);
+            frames.write(StreamFrames.stream(line.stream()), parts);
             return true;
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private static byte[] details(LogLine line) {
-        return (new TreeMap<>(line.attributes())
-                                .entrySet().stream()
-                                        .map(detail -> escaped(detail.getKey()) + "=" + escaped(detail.getValue()))
-                                        .collect(Collectors.joining(","))
-                        + " ")
-                .getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String escaped(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

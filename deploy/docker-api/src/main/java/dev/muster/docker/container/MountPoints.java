@@ -1,10 +1,12 @@
 package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.task.NodeServices;
 import java.util.List;
@@ -48,9 +50,8 @@ final class MountPoints {
 
     /** A mount in the form in which a client asks for it. */
     static ObjectNode asked(Mount mount) {
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
-                .put("Type", LetterCase.lower(mount.getType().name()));
+        var json =
+                DockerJson.object().put("Type", LetterCase.lower(mount.getType().name()));
         some(json, "Source", mount.getSource());
         json.put("Target", mount.getTarget());
         some(json, "ReadOnly", mount.getReadOnly());
@@ -89,14 +90,14 @@ final class MountPoints {
 
     /** Leaves out what is empty, zero or false. */
     private static void some(ObjectNode json, String name, Object value) {
-        JsonNode node = ContainerHttpRequest.JSON.valueToTree(value);
+        JsonNode node = new ObjectMapper().valueToTree(value);
         if (node.isTextual() ? !node.asText().isEmpty() : !node.isEmpty() || node.asBoolean()) {
             json.set(name, node);
         }
     }
 
     static ArrayNode json(List<MountPoint> mounts) {
-        var json = ContainerHttpRequest.JSON.createArrayNode();
+        var json = DockerJson.array();
         for (var mount : mounts) {
             var one = json.addObject().put("Type", mount.type());
             if (!mount.name().isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.docker.request.DockerJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +21,12 @@ final class NetworkTraffic {
         try {
             return json(Files.readAllLines(Path.of("/proc/" + pid + "/net/dev")));
         } catch (IOException e) {
-            return ContainerHttpRequest.JSON.createObjectNode();
+            return DockerJson.object();
         }
     }
 
     static ObjectNode json(List<String> table) {
-        var json = ContainerHttpRequest.JSON.createObjectNode();
+        var json = DockerJson.object();
         for (var line : table) {
             int colon = line.indexOf(':');
             var name = colon < 0 ? "" : line.substring(0, colon).strip();

@@ -1,27 +1,25 @@
 package dev.muster.docker.container;
 
 import dev.muster.api.DetachKeys;
-import dev.muster.api.LogStream;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.StreamFrames;
 import dev.muster.http.Duplex;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalone;
 import dev.muster.worker.container.TaskContainer;
-import dev.muster.worker.log.LogQuery;
 import dev.muster.worker.log.OutputTap;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client that is attached to a stand-alone container, perhaps before its start: it gets the output of one run byte
  * for byte, and its input goes to the container. The container keeps running when the client disconnects.
  */
-record StandaloneClient(Containers containers, TaskContainer container, Standalone own, ContainerHttpRequest asked) {
+record StandaloneClient(Containers containers, TaskContainer container, Standalone own, DockerRequest request) {
     private static final System.Logger LOG = System.getLogger(StandaloneClient.class.getName());
     private static final int PIECE_BYTES = 32 * 1024;
     private static final Duration PULSE = Duration.ofSeconds(2);
@@ -29,20 +27,14 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
     void serve() throws IOException, InterruptedException {
         boolean raw = container.spec().getTty();
         try (var output = own.output();
-                var client = asked.exchange().hijack(StreamFrames.contentType(asked, raw))) {
+                var client = request.exchange().hijack(StreamFrames.contentType(request, raw))) {
             containers.events(container).publish("attach");
             var frames = new StreamFrames(client.output(), raw);
-            if (asked.is("logs")) {
-                var past = new LogQuery(
-                        asked.is("stdout"),
-                        asked.is("stderr"),
-                        false,
-                        OptionalLong.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+            if (request.isOn("logs")) {
+                var past = AttachRoute.query(request, false);
                 containers.node().logs().read(container.id(), past, line -> LogRoute.write(frames, line));
             }
-            if (asked.is("stream") && !(asked.is("logs") && container.state() == TaskContainer.State.EXITED)) {
+            if (request.isOn("stream") && !(request.isOn("logs") && container.state() == TaskContainer.State.EXITED)) {
                 // Use a platform thread: it blocks in the kernel while the process does not read.
                 var listener = Thread.ofPlatform()
                         .daemon()
@@ -60,11 +52,9 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
 
     private void tell(OutputTap output, StreamFrames frames) throws IOException, InterruptedException {
         for (var piece = output.next(); piece.isPresent(); piece = output.next()) {
-            boolean errors = piece.get().stream() == LogStream.LOG_STDERR;
-            if (asked.is(errors ? "stderr" : "stdout")) {
-                frames.write(
-                        errors ? StreamFrames.ERRORS : StreamFrames.OUTPUT,
-                        piece.get().bytes().toByteArray());
+            int stream = StreamFrames.stream(piece.get().stream());
+            if (request.isOn(stream == StreamFrames.ERRORS ? "stderr" : "stdout")) {
+                frames.write(stream, piece.get().bytes().toByteArray());
             }
         }
     }
@@ -88,11 +78,11 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
 
     /** False if the client has typed the keys to detach. */
     private boolean passOn(Duplex client) throws IOException, InterruptedException {
-        if (!asked.is("stdin") || !container.spec().getOpenStdin()) {
+        if (!request.isOn("stdin") || !container.spec().getOpenStdin()) {
             client.input().transferTo(OutputStream.nullOutputStream());
             return true;
         }
-        var keys = DetachKeys.of(asked.text("detachKeys"));
+        var keys = DetachKeys.of(request.query("detachKeys"));
         var piece = new byte[PIECE_BYTES];
         try (var input = StandardInput.at(own.input(), container)) {
             own.endInput();

@@ -1,6 +1,8 @@
 package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.runtime.ContainerStats;
@@ -18,20 +20,12 @@ import java.util.concurrent.TimeUnit;
  * Reports a container's resource usage, once or every second. Each response has the current and the previous sample,
  * from which clients compute the CPU percentage.
  */
-final class StatsRoute {
+record StatsRoute(Containers containers, HostUsage host) {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final ContainerStats NOTHING =
             new ContainerStats(Duration.ZERO, ContainerStats.CpuDetails.NONE, 0, 0, 0, 0, List.of());
     private static final Look NO_LOOK =
             new Look(Instant.EPOCH, Optional.empty(), new HostUsage.Processors(Duration.ZERO, 0));
-
-    private final Containers containers;
-    private final HostUsage host;
-
-    StatsRoute(Containers containers, HostUsage host) {
-        this.containers = containers;
-        this.host = host;
-    }
 
     /** One sample. {@code used} is empty if the container is not running. */
     private record Look(Instant time, Optional<ContainerStats> used, HostUsage.Processors processors) {}
@@ -43,23 +37,23 @@ final class StatsRoute {
                 host.processors());
     }
 
-    void stats(ContainerHttpRequest asked) throws IOException, InterruptedException {
-        var container = containers.get(asked.id());
-        boolean stream = asked.text("stream").isEmpty() || asked.is("stream");
-        asked.endWithClient();
+    void stats(DockerRequest request) throws IOException, InterruptedException {
+        var container = containers.get(request.id());
+        boolean stream = request.query("stream").isEmpty() || request.isOn("stream");
+        request.interruptOnDisconnect();
         var before = Optional.<Look>empty();
         if (!stream) {
-            if (!asked.is("one-shot") && container.runs()) {
+            if (!request.isOn("one-shot") && container.runs()) {
                 before = Optional.of(look(container));
                 pause();
             }
-            asked.answer(json(container, before, look(container)));
+            request.respond(json(container, before, look(container)));
             return;
         }
-        try (OutputStream out = asked.exchange().stream(200, "application/json")) {
+        try (OutputStream out = request.exchange().stream(200, "application/json")) {
             while (true) {
                 var now = look(container);
-                out.write(ContainerHttpRequest.JSON.writeValueAsBytes(json(container, before, now)));
+                out.write(DockerJson.bytes(json(container, before, now)));
                 out.write('\n');
                 out.flush();
                 if (now.used().isEmpty()) {
@@ -77,8 +71,7 @@ final class StatsRoute {
     }
 
     private ObjectNode json(TaskContainer container, Optional<Look> before, Look now) {
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
+        var json = DockerJson.object()
                 .put("id", container.id())
                 .put("name", "/" + container.name())
                 .put("read", now.time().toString())
@@ -98,7 +91,7 @@ final class StatsRoute {
     }
 
     private static ObjectNode processors(Look look) {
-        var json = ContainerHttpRequest.JSON.createObjectNode();
+        var json = DockerJson.object();
         var used = look.used().orElse(NOTHING);
         json.putObject("cpu_usage")
                 .put("total_usage", used.cpuTime().toNanos())
@@ -115,17 +108,14 @@ final class StatsRoute {
     /** @param all reported as the limit if there is no lower one */
     private static ObjectNode memory(ContainerStats used, long all) {
         long limit = used.memoryLimitBytes() == 0 ? all : Math.min(used.memoryLimitBytes(), all);
-        var json = ContainerHttpRequest.JSON
-                .createObjectNode()
-                .put("usage", used.memoryBytes())
-                .put("limit", limit);
+        var json = DockerJson.object().put("usage", used.memoryBytes()).put("limit", limit);
         // The reported usage already excludes reclaimable cache.
         json.putObject("stats").put("inactive_file", 0).put("cache", 0);
         return json;
     }
 
     private static ObjectNode disks(ContainerStats used) {
-        var json = ContainerHttpRequest.JSON.createObjectNode();
+        var json = DockerJson.object();
         var bytes = json.putArray("io_service_bytes_recursive");
         for (var disk : used.disks()) {
             bytes.addObject()

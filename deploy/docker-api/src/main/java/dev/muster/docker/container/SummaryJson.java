@@ -6,6 +6,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.RoughDuration;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.container.TaskContainer.State;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 /** A container as a list shows it. */
 record SummaryJson(NodeServices node) {
     ObjectNode of(TaskContainer container) {
-        var json = ContainerHttpRequest.JSON.createObjectNode().put("Id", container.id());
+        var json = DockerJson.object().put("Id", container.id());
         json.putArray("Names").add("/" + container.name());
         json.put("Image", container.spec().getImage())
                 .put("ImageID", imageId(container))
@@ -144,7 +145,7 @@ record SummaryJson(NodeServices node) {
     }
 
     private static ArrayNode portsJson(TaskContainer container) {
-        var json = ContainerHttpRequest.JSON.createArrayNode();
+        var json = DockerJson.array();
         for (Port port : ports(container)) {
             var one = json.addObject();
             if (port.publicPort() > 0) {

@@ -1,12 +1,13 @@
 package dev.muster.docker.container;
 
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
-import java.nio.charset.StandardCharsets;
 
 /** Docker features that Muster does not have: each route answers with status 501 and an explanation. */
 final class Unsupported {
@@ -14,11 +15,7 @@ final class Unsupported {
 
     static void addTo(Router router) {
         // An empty list is the true answer.
-        router.add(
-                "GET",
-                "/plugins",
-                rule("UsePlugin"),
-                exchange -> exchange.respond(200, "application/json", "[]".getBytes(StandardCharsets.UTF_8)));
+        new DockerRouter(router).get("/plugins", rule("UsePlugin"), _ -> DockerJson.array());
         var build = refusal("images are not built here: build and push them elsewhere");
         var plugins = refusal("there are no plugins");
         var checkpoints = refusal("there are no checkpoints of containers");

@@ -1,12 +1,12 @@
 package dev.muster.docker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
-import dev.muster.http.Exchange;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
@@ -29,94 +29,61 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The images that this node has: {@code docker images}, {@code tag}, {@code rmi}. */
-public final class DockerImages {
-    private static final ObjectMapper JSON = new ObjectMapper();
+/**
+ * The images that this node has: {@code docker images}, {@code tag}, {@code rmi}.
+ *
+ * @param ofServices the images that the cluster's services name; empty unless this node is a manager
+ */
+public record DockerImages(
+        UserImages images, Supplier<Optional<Set<String>>> ofServices, InstantSource clock, HostEvents events) {
 
-    private final UserImages images;
-    private final Supplier<Optional<Set<String>>> ofServices;
-    private final InstantSource clock;
-    private final HostEvents events;
-
-    /**
-     * Serves this node's images.
-     *
-     * @param ofServices the images that the cluster's services name; empty unless this node is a manager
-     */
-    public DockerImages(
-            UserImages images, Supplier<Optional<Set<String>>> ofServices, InstantSource clock, HostEvents events) {
-        this.ofServices = ofServices;
-        this.events = events;
-        this.images = images;
-        this.clock = clock;
-    }
+    private static final String NO_SEARCH =
+            "searching for images is not supported: only Docker Hub has a search, and this daemon asks no registry"
+                    + " that nothing here needs. Search at https://hub.docker.com/search";
 
     private static Rule changing(String action) {
         return Rule.of(UserRole.OPERATOR, action, ObjectType.IMAGE).recording(Recorded.OUTCOME);
     }
 
     public void addTo(Router router) {
-        router.add("GET", "/images/json", Rule.view(ObjectType.IMAGE), this::list)
-                .add("GET", "/images/search", Rule.view(ObjectType.IMAGE), DockerImages::search)
-                .add(
-                        "GET",
-                        "/images/{name...}/json",
-                        Rule.view(ObjectType.IMAGE),
-                        exchange -> respond(exchange, ImageJson.inspect(find(exchange))))
-                .add(
-                        "GET",
-                        "/images/{name...}/history",
-                        Rule.view(ObjectType.IMAGE),
-                        exchange -> respond(exchange, ImageJson.history(find(exchange))))
+        var view = Rule.view(ObjectType.IMAGE);
+        new DockerRouter(router, ImageFailures::status)
+                .get("/images/json", view, this::list)
+                .get("/images/search", view, _ -> {
+                    throw new HttpFailure(501, NO_SEARCH);
+                })
+                .get("/images/{name...}/json", view, request -> ImageJson.inspect(images.find(request.name())))
+                .get("/images/{name...}/history", view, request -> ImageJson.history(images.find(request.name())))
                 .add("POST", "/images/{name...}/tag", changing("TagImage"), this::tag)
                 .add("POST", "/images/prune", changing("PruneImage"), this::prune)
-                .add("POST", "/build/prune", Rule.of(UserRole.OPERATOR, "PruneBuild", ObjectType.OBJECT), exchange -> {
+                .add("POST", "/build/prune", Rule.of(UserRole.OPERATOR, "PruneBuild", ObjectType.OBJECT), request -> {
                     // Nothing is built here, so there is no build cache. `docker system prune` calls this route.
-                    ObjectNode nothing = JSON.createObjectNode().put("SpaceReclaimed", 0);
-                    nothing.putArray("CachesDeleted");
-                    respond(exchange, nothing);
+                    request.respond(
+                            DockerJson.object().put("SpaceReclaimed", 0).set("CachesDeleted", DockerJson.array()));
                 })
                 .add("DELETE", "/images/{name...}", changing("RemoveImage"), this::remove);
     }
 
-    private static void respond(Exchange exchange, JsonNode body) throws IOException {
-        exchange.respond(200, "application/json", JSON.writeValueAsBytes(body));
-    }
-
-    private UserImage find(Exchange exchange) {
-        return ImageAnswers.ask(() -> images.find(exchange.pathParameter("name")));
-    }
-
-    private static void search(Exchange exchange) {
-        throw new HttpFailure(
-                501,
-                "searching for images is not supported: only Docker Hub has a search, and this daemon asks no registry"
-                        + " that nothing here needs. Search at https://hub.docker.com/search");
-    }
-
-    private void list(Exchange exchange) throws IOException {
-        DockerRequest request = new DockerRequest(exchange);
+    private JsonNode list(DockerRequest request) {
         var filters = request.filters();
-        ArrayNode body = ImageAnswers.ask(() -> {
-            var choice = ImageChoice.listed(filters, images::find, clock.instant());
-            List<UserImage> all = images.list();
-            Map<UserImage.Layer, Long> users = all.stream()
-                    .flatMap(image -> image.layers().stream())
-                    .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-            ArrayNode found = JSON.createArrayNode();
-            all.stream()
-                    .filter(choice)
-                    .sorted(Comparator.comparing(ImageJson::created).reversed())
-                    .forEach(image -> {
-                        ObjectNode json = ImageJson.summary(ImageChoice.named(image, filters));
-                        if (request.isOn("shared-size")) {
-                            json.put("SharedSize", sharedBytes(image, users));
-                        }
-                        found.add(json);
-                    });
-            return found;
-        });
-        respond(exchange, body);
+
+        var choice = ImageChoice.listed(filters, images::find, clock.instant());
+        List<UserImage> all = images.list();
+        Map<UserImage.Layer, Long> users = all.stream()
+                .flatMap(image -> image.layers().stream())
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        ArrayNode found = DockerJson.array();
+        all.stream()
+                .filter(choice)
+                .sorted(Comparator.comparing(ImageJson::created).reversed())
+                .forEach(image -> {
+                    ObjectNode json = ImageJson.summary(ImageChoice.named(image, filters));
+                    if (request.isOn("shared-size")) {
+                        json.put("SharedSize", sharedBytes(image, users));
+                    }
+                    found.add(json);
+                });
+        return found;
     }
 
     private static long sharedBytes(UserImage image, Map<UserImage.Layer, Long> users) {
@@ -126,15 +93,12 @@ public final class DockerImages {
                 .sum();
     }
 
-    private void tag(Exchange exchange) throws IOException {
-        DockerRequest request = new DockerRequest(exchange);
-        ImageAnswers.ask(() -> {
-            ImageReference name = reference(request.query("repo"), request.query("tag"));
-            images.tag(exchange.pathParameter("name"), name);
-            events.image("tag", images.find(name.toString()).digest(), name.familiar());
-            return name;
-        });
-        exchange.respond(201);
+    private void tag(DockerRequest request) throws IOException, InterruptedException {
+        ImageReference name = reference(request.query("repo"), request.query("tag"));
+        images.tag(request.name(), name);
+        events.image("tag", images.find(name.toString()).digest(), name.familiar());
+
+        request.exchange().respond(201);
     }
 
     /** @param tag a tag or digest that overrides the one in the name; empty to use the name as it is */
@@ -143,29 +107,27 @@ public final class DockerImages {
         return tag.isEmpty() ? named : ImageService.reference(named.name() + (tag.indexOf(':') >= 0 ? "@" : ":") + tag);
     }
 
-    private void remove(Exchange exchange) throws IOException {
-        boolean force = new DockerRequest(exchange).isOn("force");
-        respond(exchange, report(ImageAnswers.ask(() -> images.remove(exchange.pathParameter("name"), force))));
+    private void remove(DockerRequest request) throws IOException, InterruptedException {
+        request.respond(report(images.remove(request.name(), request.isOn("force"))));
     }
 
     /** Publishes events for the removed images, and returns the same list for the client. */
     private ArrayNode report(RemovedImages removed) {
         removed.untagged().forEach(name -> events.image("untag", name, name));
         removed.deleted().forEach(id -> events.image("delete", id, id));
-        ArrayNode items = JSON.createArrayNode();
+        ArrayNode items = DockerJson.array();
         removed.untagged().forEach(name -> items.addObject().put("Untagged", name));
         removed.deleted().forEach(id -> items.addObject().put("Deleted", id));
         return items;
     }
 
-    private void prune(Exchange exchange) throws IOException {
-        var choice = ImageChoice.pruned(new DockerRequest(exchange).filters(), clock.instant());
-        UserImages.Pruned pruned = ImageAnswers.ask(() -> {
-            Set<String> needed = images.neededByServices(ofServices.get());
-            return images.prune(choice.and(image -> !needed.contains(image.digest())));
-        });
-        ObjectNode body = JSON.createObjectNode();
+    private void prune(DockerRequest request) throws IOException, InterruptedException {
+        var choice = ImageChoice.pruned(request.filters(), clock.instant());
+
+        Set<String> needed = images.neededByServices(ofServices.get());
+        var pruned = images.prune(choice.and(image -> !needed.contains(image.digest())));
+        ObjectNode body = DockerJson.object();
         body.set("ImagesDeleted", report(pruned.removed()));
-        respond(exchange, body.put("SpaceReclaimed", pruned.bytes()));
+        request.respond(body.put("SpaceReclaimed", pruned.bytes()));
     }
 }

@@ -1,10 +1,10 @@
 package dev.muster.docker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
-import dev.muster.http.Exchange;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
@@ -18,8 +18,7 @@ import java.util.Base64;
  * Queries to registries: about an image, for clients that pin a service's image to its digest before they send the
  * spec, and about credentials, for {@code docker login}.
  */
-public final class DockerRegistries {
-    private static final ObjectMapper JSON = new ObjectMapper();
+public record DockerRegistries(Registry registry, Login login) {
 
     /** Asks a registry; fails with an {@link ImageFailure}. */
     @FunctionalInterface
@@ -39,40 +38,26 @@ public final class DockerRegistries {
         void check(String registry, String registryAuth);
     }
 
-    private final Registry registry;
-    private final Login login;
-
-    public DockerRegistries(Registry registry, Login login) {
-        this.registry = registry;
-        this.login = login;
-    }
-
     /** Only for operators, because the daemon contacts registries on behalf of the caller. */
     public void addTo(Router router) {
-        router.add(
-                        "GET",
+        new DockerRouter(router, ImageFailures::status)
+                .get(
                         "/distribution/{name...}/json",
                         Rule.of(UserRole.OPERATOR, "InspectDistribution", ObjectType.OBJECT),
                         this::inspect)
                 .add("POST", "/auth", Rule.of(UserRole.OPERATOR, "UseAuth", ObjectType.OBJECT), this::login);
     }
 
-    private void login(Exchange exchange) throws IOException {
-        JsonNode credentials = new DockerRequest(exchange).body();
-        String header = Base64.getUrlEncoder().encodeToString(JSON.writeValueAsBytes(credentials));
-        ImageAnswers.ask(() -> {
-            login.check(credentials.path("serveraddress").asText(""), header);
-            return header;
-        });
-        ObjectNode body =
-                JSON.createObjectNode().put("Status", "Login Succeeded").put("IdentityToken", "");
-        exchange.respond(200, "application/json", JSON.writeValueAsBytes(body));
+    private void login(DockerRequest request) throws IOException {
+        JsonNode credentials = request.body();
+        String header = Base64.getUrlEncoder().encodeToString(DockerJson.bytes(credentials));
+        login.check(credentials.path("serveraddress").asText(""), header);
+        request.respond(DockerJson.object().put("Status", "Login Succeeded").put("IdentityToken", ""));
     }
 
-    private void inspect(Exchange exchange) throws IOException {
-        ResolvedImage image = ImageAnswers.ask(
-                () -> registry.find(exchange.pathParameter("name"), new DockerRequest(exchange).registryAuth()));
-        ObjectNode body = JSON.createObjectNode();
+    private JsonNode inspect(DockerRequest request) {
+        ResolvedImage image = registry.find(request.name(), request.registryAuth());
+        ObjectNode body = DockerJson.object();
         body.putObject("Descriptor")
                 .put("mediaType", image.mediaType())
                 .put("digest", image.ref().digest().orElseThrow())
@@ -83,6 +68,6 @@ public final class DockerRegistries {
                         .addObject()
                         .put("architecture", platform.getArchitecture())
                         .put("os", platform.getOs()));
-        exchange.respond(200, "application/json", JSON.writeValueAsBytes(body));
+        return body;
     }
 }

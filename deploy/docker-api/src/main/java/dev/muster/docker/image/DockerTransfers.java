@@ -1,10 +1,10 @@
 package dev.muster.docker.image;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
-import dev.muster.http.Exchange;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
@@ -29,24 +29,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * Image transfers to and from this node: {@code docker pull}, {@code push}, {@code save}, {@code load} and
  * {@code import}.
  */
-public final class DockerTransfers {
-    private static final ObjectMapper JSON = new ObjectMapper();
+public record DockerTransfers(UserImages images, HostEvents events) {
     private static final int SHORT_ID = 12;
-
-    private final UserImages images;
-    private final HostEvents events;
-
-    public DockerTransfers(UserImages images, HostEvents events) {
-        this.events = events;
-        this.images = images;
-    }
 
     private static Rule transfer(String action) {
         return Rule.of(UserRole.OPERATOR, action, ObjectType.IMAGE).recording(Recorded.REQUEST);
     }
 
     public void addTo(Router router) {
-        router.add(
+        new DockerRouter(router, ImageFailures::status)
+                .add(
                         "POST",
                         "/images/create",
                         transfer("PullImage").objectIn(Rule.Place.QUERY, "fromImage"),
@@ -57,28 +49,27 @@ public final class DockerTransfers {
                         "GET",
                         "/images/get",
                         transfer("SaveImage").objectIn(Rule.Place.QUERY, "names"),
-                        exchange -> save(exchange, exchange.queryAll("names")))
+                        request -> save(request, request.exchange().queryAll("names")))
                 .add(
                         "GET",
                         "/images/{name...}/get",
                         transfer("SaveImage"),
-                        exchange -> save(exchange, List.of(exchange.pathParameter("name"))));
+                        request -> save(request, List.of(request.name())));
     }
 
-    private void create(Exchange exchange) throws IOException {
-        if (!new DockerRequest(exchange).query("fromImage").isEmpty()) {
-            pull(exchange);
+    private void create(DockerRequest request) throws IOException {
+        if (!request.query("fromImage").isEmpty()) {
+            pull(request);
         } else {
-            importFiles(exchange);
+            importFiles(request);
         }
     }
 
-    private void pull(Exchange exchange) throws IOException {
-        DockerRequest request = new DockerRequest(exchange);
+    private void pull(DockerRequest request) throws IOException {
         String name = request.query("fromImage");
         String tag = request.query("tag");
         String auth = request.registryAuth();
-        ProgressStream.serve(exchange, messages -> {
+        ProgressStream.serve(request, messages -> {
             ImageReference ref = DockerImages.reference(name, tag);
             List<ImageReference> wanted =
                     hasTag(name) || !tag.isEmpty() ? List.of(ref) : images.tagsAtRegistry(ref, auth);
@@ -99,7 +90,7 @@ public final class DockerTransfers {
         PullProgress progress = (layer, phase, done, total) -> {
             String id = shortId(layer);
             if (begun.isEmpty() && begun.add("")) {
-                messages.say(JSON.createObjectNode()
+                messages.say(DockerJson.object()
                         .put("status", "Pulling from " + ref.repository())
                         .put("id", ref.reference()));
             }
@@ -125,12 +116,11 @@ public final class DockerTransfers {
         return digest.substring(start, start + SHORT_ID);
     }
 
-    private void push(Exchange exchange) throws IOException {
-        DockerRequest request = new DockerRequest(exchange);
-        String name = exchange.pathParameter("name");
+    private void push(DockerRequest request) throws IOException {
+        String name = request.name();
         String tag = request.query("tag");
         String auth = request.registryAuth();
-        ProgressStream.serve(exchange, messages -> {
+        ProgressStream.serve(request, messages -> {
             ImageReference ref = DockerImages.reference(name, tag);
             if (ref.tag().isEmpty()) {
                 throw new HttpFailure(400, "cannot push a digest reference");
@@ -163,16 +153,16 @@ public final class DockerTransfers {
         }
         String tag = ref.tag().orElse("latest");
         messages.status(tag + ": digest: " + pushed.digest() + " size: " + pushed.bytes());
-        ObjectNode result = JSON.createObjectNode();
+        ObjectNode result = DockerJson.object();
         result.putObject("progressDetail");
         result.putObject("aux").put("Tag", tag).put("Digest", pushed.digest()).put("Size", pushed.bytes());
         messages.say(result);
     }
 
-    private void load(Exchange exchange) throws IOException {
-        boolean quiet = new DockerRequest(exchange).isOn("quiet");
+    private void load(DockerRequest request) throws IOException {
+        boolean quiet = request.isOn("quiet");
         // Docker's clients look for the error of a load among its messages.
-        ProgressStream.serve(exchange, false, messages -> {
+        ProgressStream.serve(request, false, messages -> {
             PullProgress progress = quiet
                     ? PullProgress.ignored()
                     : (layer, phase, done, total) -> {
@@ -180,11 +170,12 @@ public final class DockerTransfers {
                             messages.count(shortId(layer), "Loading layer", done, total);
                         }
                     };
-            List<String> loaded = received(exchange, () -> images.load(exchange.body(), progress));
+            List<String> loaded =
+                    received(request, () -> images.load(request.exchange().body(), progress));
             for (String name : loaded) {
                 events.image("load", name, name);
                 String what = name.startsWith("sha256:") ? "Loaded image ID: " : "Loaded image: ";
-                messages.say(JSON.createObjectNode().put("stream", what + name + "\n"));
+                messages.say(DockerJson.object().put("stream", what + name + "\n"));
             }
         });
     }
@@ -199,17 +190,16 @@ public final class DockerTransfers {
      * A client reads the response only after it has sent everything, so the body of a refused request is still read to
      * its end.
      */
-    private static <T> T received(Exchange exchange, Receiving<T> work) throws IOException, InterruptedException {
+    private static <T> T received(DockerRequest request, Receiving<T> work) throws IOException, InterruptedException {
         try {
             return work.run();
         } catch (ImageFailure e) {
-            exchange.body().transferTo(OutputStream.nullOutputStream());
+            request.exchange().body().transferTo(OutputStream.nullOutputStream());
             throw e;
         }
     }
 
-    private void importFiles(Exchange exchange) throws IOException {
-        DockerRequest request = new DockerRequest(exchange);
+    private void importFiles(DockerRequest request) throws IOException {
         String source = request.query("fromSrc");
         if (!source.equals("-")) {
             throw new HttpFailure(
@@ -220,29 +210,29 @@ public final class DockerTransfers {
                                     + " yourself, as in `curl -L URL | docker import" + " - NAME`");
         }
         String repository = request.query("repo");
-        ProgressStream.serve(exchange, messages -> {
-            String id = received(exchange, () -> {
+        ProgressStream.serve(request, messages -> {
+            String id = received(request, () -> {
                 Optional<ImageReference> name = repository.isEmpty()
                         ? Optional.empty()
                         : Optional.of(DockerImages.reference(repository, request.query("tag")));
                 return images.importFiles(
-                        exchange.body(),
+                        request.exchange().body(),
                         name,
                         request.query("platform"),
                         request.query("message"),
-                        exchange.queryAll("changes"));
+                        request.exchange().queryAll("changes"));
             });
             events.image("import", id, id);
             messages.status(id);
         });
     }
 
-    private void save(Exchange exchange, List<String> names) throws IOException {
+    private void save(DockerRequest request, List<String> names) throws IOException, InterruptedException {
         if (names.isEmpty()) {
             throw new HttpFailure(400, "names must say which images are wanted");
         }
-        try (ImageArchive archive = ImageAnswers.ask(() -> images.save(names))) {
-            OutputStream out = exchange.stream(200, "application/x-tar");
+        try (ImageArchive archive = images.save(names)) {
+            OutputStream out = request.exchange().stream(200, "application/x-tar");
             archive.writeTo(out);
             // Closed only on success: otherwise a truncated archive would look complete.
             out.close();

@@ -2,9 +2,9 @@ package dev.muster.docker.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.image.UserImage;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -34,8 +34,7 @@ public final class ImageJson {
 
     /** The image as an entry of a list. */
     public static ObjectNode summary(UserImage image) {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
+        ObjectNode json = DockerJson.object()
                 .put("Id", image.digest())
                 .put("ParentId", "")
                 .put("Created", created(image).getEpochSecond())
@@ -60,7 +59,7 @@ public final class ImageJson {
     /** The image with all details. */
     static ObjectNode inspect(UserImage image) {
         JsonNode document = image.configuration();
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("Id", image.digest());
+        ObjectNode json = DockerJson.object().put("Id", image.digest());
         addNames(json, image);
         json.put("Parent", "")
                 .put("Comment", comment(document))
@@ -90,8 +89,7 @@ public final class ImageJson {
 
     /** The config, including the fields that clients expect to be present. */
     private static ObjectNode config(JsonNode config) {
-        ObjectNode json =
-                config instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
+        ObjectNode json = config instanceof ObjectNode object ? object.deepCopy() : DockerJson.object();
         for (String list : List.of("Env", "Cmd", "Entrypoint")) {
             if (!json.has(list)) {
                 json.putNull(list);
@@ -110,7 +108,7 @@ public final class ImageJson {
 
     /** The image's build steps, newest first. */
     static ArrayNode history(UserImage image) {
-        ArrayNode steps = JsonNodeFactory.instance.arrayNode();
+        ArrayNode steps = DockerJson.array();
         List<ObjectNode> found = new ArrayList<>();
         int layer = 0;
         for (JsonNode step : image.configuration().path("history")) {
@@ -139,8 +137,7 @@ public final class ImageJson {
     }
 
     private static ObjectNode step(Instant created, String by, String comment, long bytes) {
-        return JsonNodeFactory.instance
-                .objectNode()
+        return DockerJson.object()
                 .put("Id", "<missing>")
                 .put("Created", created.getEpochSecond())
                 .put("CreatedBy", by)

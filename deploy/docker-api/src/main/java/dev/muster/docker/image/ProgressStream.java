@@ -1,8 +1,8 @@
 package dev.muster.docker.image;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.http.Exchange;
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * disconnects, the work is cancelled.
  */
 final class ProgressStream {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ArrayDeque<ObjectNode> waiting = new ArrayDeque<>();
 
@@ -47,17 +46,17 @@ final class ProgressStream {
      *
      * @throws IOException when the client has disconnected
      */
-    static void serve(Exchange exchange, Work work) throws IOException {
-        serve(exchange, true, work);
+    static void serve(DockerRequest request, Work work) throws IOException {
+        serve(request, true, work);
     }
 
     /** @param failsEarly if false, every failure is a message */
-    static void serve(Exchange exchange, boolean failsEarly, Work work) throws IOException {
+    static void serve(DockerRequest request, boolean failsEarly, Work work) throws IOException {
         ProgressStream messages = new ProgressStream();
         Thread worker = Thread.ofVirtual().name("image-work").start(() -> messages.run(work));
-        exchange.onClientGone(worker::interrupt);
+        request.exchange().onClientGone(worker::interrupt);
         try {
-            messages.writeTo(exchange, failsEarly);
+            messages.writeTo(request, failsEarly);
         } finally {
             worker.interrupt();
             join(worker);
@@ -88,17 +87,17 @@ final class ProgressStream {
         }
     }
 
-    private void writeTo(Exchange exchange, boolean failsEarly) throws IOException {
+    private void writeTo(DockerRequest request, boolean failsEarly) throws IOException {
         Optional<ObjectNode> next = next();
         if (failsEarly && next.isEmpty() && failure != null) {
             throw new HttpFailure(status(failure), words(failure));
         }
-        try (OutputStream out = exchange.stream(200, "application/json")) {
+        try (OutputStream out = request.exchange().stream(200, "application/json")) {
             for (; next.isPresent(); next = next()) {
                 write(out, next.get());
             }
             if (failure != null) {
-                ObjectNode last = JSON.createObjectNode();
+                ObjectNode last = DockerJson.object();
                 last.putObject("errorDetail").put("message", words(failure));
                 write(out, last.put("error", words(failure)));
             }
@@ -107,7 +106,7 @@ final class ProgressStream {
     }
 
     private static void write(OutputStream out, ObjectNode message) throws IOException {
-        out.write((JSON.writeValueAsString(message) + "\r\n").getBytes(StandardCharsets.UTF_8));
+        out.write((message + "\r\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Waits for the next message; empty when the work has ended and all messages are delivered. */
@@ -128,7 +127,7 @@ final class ProgressStream {
     private static int status(Exception failure) {
         return switch (failure) {
             case HttpFailure known -> known.status();
-            case ImageFailure image -> ImageAnswers.status(image);
+            case ImageFailure image -> ImageFailures.status(image);
             case RuntimeFailure _, InterruptedException _ -> 503;
             default -> 500;
         };
@@ -146,12 +145,12 @@ final class ProgressStream {
     }
 
     void status(String text) {
-        say(JSON.createObjectNode().put("status", text));
+        say(DockerJson.object().put("status", text));
     }
 
     /** @param id the subject of the message: a layer or a tag */
     void status(String id, String text) {
-        ObjectNode message = JSON.createObjectNode().put("status", text);
+        ObjectNode message = DockerJson.object().put("status", text);
         message.putObject("progressDetail");
         say(message.put("id", id));
     }
@@ -163,7 +162,7 @@ final class ProgressStream {
             waitingNumbers.putObject("progressDetail").put("current", done).put("total", total);
             return;
         }
-        ObjectNode message = JSON.createObjectNode().put("status", text);
+        ObjectNode message = DockerJson.object().put("status", text);
         message.putObject("progressDetail").put("current", done).put("total", total);
         numbers.put(id, message.put("id", id));
         say(message);

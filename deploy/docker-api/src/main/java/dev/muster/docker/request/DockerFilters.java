@@ -2,7 +2,6 @@ package dev.muster.docker.request;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.Filter;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
@@ -11,7 +10,6 @@ import java.util.List;
 
 /** The {@code filters} query value: a JSON object of {@code key → {value: true}}, or of {@code key → [value]} from older clients. */
 final class DockerFilters {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private DockerFilters() {}
 
@@ -33,7 +31,7 @@ final class DockerFilters {
                 });
             } else if (values.isArray()) {
                 values.forEach(v -> filter.addValues(v.asText("")));
-            } else {
+            } else if (!values.isNull()) {
                 throw new HttpFailure(400, "invalid filter: '" + entry.getKey() + "' has neither an object nor a list");
             }
             filters.add(filter.build());
@@ -43,7 +41,7 @@ final class DockerFilters {
 
     private static JsonNode parse(String text) {
         try {
-            JsonNode parsed = JSON.readTree(text);
+            JsonNode parsed = DockerJson.MAPPER.readTree(text);
             if (parsed.isObject()) {
                 return parsed;
             }

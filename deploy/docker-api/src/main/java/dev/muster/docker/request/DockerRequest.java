@@ -1,11 +1,10 @@
 package dev.muster.docker.request;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
-import com.google.protobuf.Timestamp;
 import dev.muster.api.Filter;
 import dev.muster.api.LetterCase;
 import dev.muster.docker.form.Form;
@@ -13,25 +12,33 @@ import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** A request of a Docker client. Invalid values are refused with status 400. */
 public record DockerRequest(Exchange exchange) {
     /** A config of the largest size is 1.4 MB in base64. */
     private static final int MAX_BODY_BYTES = 8 << 20;
 
+    private static final int MAX_OPTIONS_BYTES = 1 << 20;
+
     /** The path parameter that holds the version of the API which the client speaks. */
     public static final String API_VERSION = "api-version";
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final Set<String> NO = Set.of("", "0", "no", "false", "none");
 
     /** The id or name in the path. */
     public String id() {
         return exchange.pathParameter("id");
+    }
+
+    /** The name of an image in the path, which may have slashes. */
+    public String name() {
+        return exchange.pathParameter("name");
     }
 
     public String query(String parameter) {
@@ -71,31 +78,31 @@ public record DockerRequest(Exchange exchange) {
     }
 
     /** Seconds since 1970, with or without a fraction; empty if the client names none, or zero. */
-    public Optional<Timestamp> time(String parameter) {
+    public Optional<Instant> time(String parameter) {
+        return matching(parameter, "-?[0-9]{1,11}(\\.[0-9]{1,9})?", "a number of seconds since 1970")
+                .map(BigDecimal::new)
+                .map(seconds -> Instant.ofEpochSecond(
+                        seconds.longValue(),
+                        seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue()))
+                .filter(time -> !time.equals(Instant.EPOCH));
+    }
+
+    /** Empty if the client names none. */
+    public Optional<Integer> number(String parameter) {
+        return matching(parameter, "-?[0-9]{1,9}", "expected a number").map(Integer::valueOf);
+    }
+
+    private Optional<String> matching(String parameter, String pattern, String expected) {
         String text = query(parameter);
-        if (text.isEmpty()) {
-            return Optional.empty();
+        if (!text.isEmpty() && !text.matches(pattern)) {
+            throw new HttpFailure(400, "invalid " + parameter + " '" + text + "': " + expected);
         }
-        if (!text.matches("[0-9]{1,11}(\\.[0-9]{1,9})?")) {
-            throw new HttpFailure(400, "invalid " + parameter + " '" + text + "': a number of seconds since 1970");
-        }
-        var seconds = new BigDecimal(text);
-        int nanos = seconds.remainder(BigDecimal.ONE).movePointRight(9).intValue();
-        return Optional.of(Timestamp.newBuilder()
-                        .setSeconds(seconds.longValue())
-                        .setNanos(nanos)
-                        .build())
-                .filter(time -> !time.equals(Timestamp.getDefaultInstance()));
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     /** Whether the client uses an older API version than the given one. */
     public boolean isOlderThan(String version) {
-        return minor(exchange.pathParameter(API_VERSION)) < minor(version);
-    }
-
-    /** The major version is always 1. */
-    private static int minor(String version) {
-        return Integer.parseInt(version.substring(version.indexOf('.') + 1));
+        return VersionNegotiation.isOlder(exchange.pathParameter(API_VERSION), version);
     }
 
     /** Credentials for an image's registry; empty if the header is missing or does not hold a JSON object. */
@@ -109,7 +116,9 @@ public record DockerRequest(Exchange exchange) {
         try {
             // Both alphabets, with or without padding: clients differ.
             String urlSafe = base64.replace('+', '-').replace('/', '_').replace("=", "");
-            return JSON.readTree(Base64.getUrlDecoder().decode(urlSafe)).isObject();
+            return DockerJson.MAPPER
+                    .readTree(Base64.getUrlDecoder().decode(urlSafe))
+                    .isObject();
         } catch (IOException | IllegalArgumentException _) {
             return false;
         }
@@ -121,21 +130,50 @@ public record DockerRequest(Exchange exchange) {
 
     /** The body as a JSON tree. */
     public JsonNode body() {
+        return json(MAX_BODY_BYTES)
+                .orElseThrow(() -> new HttpFailure(400, "invalid JSON: got EOF while reading request body"));
+    }
+
+    /** A body that may be missing. Docker reads the names of its fields in any case, and clients rely on that. */
+    public JsonNode options() {
+        JsonNode body = json(MAX_OPTIONS_BYTES).orElseGet(DockerJson::object);
+        if (!body.isObject()) {
+            throw new HttpFailure(400, "invalid JSON: not an object");
+        }
+        var fields = new TreeMap<String, JsonNode>(String.CASE_INSENSITIVE_ORDER);
+        body.forEachEntry(fields::put);
+        return new ObjectNode(JsonNodeFactory.instance, fields);
+    }
+
+    private Optional<JsonNode> json(int maxBytes) {
         try {
-            byte[] bytes = exchange.bodyBytes(MAX_BODY_BYTES);
+            byte[] bytes = exchange.bodyBytes(maxBytes);
             if (bytes.length == 0) {
-                throw new HttpFailure(400, "invalid JSON: got EOF while reading request body");
+                return Optional.empty();
             }
             String type = exchange.header("Content-Type").orElse("");
             if (!type.split(";", 2)[0].strip().equalsIgnoreCase("application/json")) {
                 throw new HttpFailure(
                         400, "unsupported Content-Type header (" + type + "): must be 'application/json'");
             }
-            return JSON.readTree(bytes);
+            return Optional.of(DockerJson.MAPPER.readTree(bytes));
         } catch (JsonProcessingException e) {
             throw new HttpFailure(400, "invalid JSON: " + e.getOriginalMessage());
         } catch (IOException e) {
             throw new HttpFailure(400, "cannot read the request's body: " + e.getMessage());
         }
+    }
+
+    /** Interrupts any wait of this thread when the client disconnects. */
+    public void interruptOnDisconnect() {
+        exchange.onClientGone(Thread.currentThread()::interrupt);
+    }
+
+    public void respond(JsonNode body) throws IOException {
+        respond(200, body);
+    }
+
+    public void respond(int status, JsonNode body) throws IOException {
+        exchange.respond(status, "application/json", DockerJson.bytes(body));
     }
 }

@@ -4,9 +4,11 @@ import dev.muster.http.Exchange;
 import dev.muster.http.Handler;
 import dev.muster.http.HttpFailure;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The parts that all calls of the Docker-compatible API share: an optional {@code /vMAJOR.MINOR} before the path, and
@@ -47,32 +49,31 @@ public final class VersionNegotiation implements Handler {
             inner.handle(exchange.at(exchange.path(), Map.of(DockerRequest.API_VERSION, NEWEST)));
             return;
         }
-        int major = Integer.parseInt(prefix.group(1));
-        int minor = Integer.parseInt(prefix.group(2));
-        String version = major + "." + minor;
-        if (isOlder(major, minor, OLDEST)) {
+        String version = Integer.parseInt(prefix.group(1)) + "." + Integer.parseInt(prefix.group(2));
+        if (isOlder(version, OLDEST)) {
             throw new HttpFailure(
                     400,
                     "client version " + version + " is too old. Minimum supported API version is " + OLDEST
                             + ", please upgrade your client to a newer version");
         }
-        if (!version.equals(NEWEST) && !isOlder(major, minor, NEWEST)) {
+        if (isOlder(NEWEST, version)) {
             throw new HttpFailure(
                     400, "client version " + version + " is too new. Maximum supported API version is " + NEWEST);
         }
         String path = prefix.group(3);
         FIRST_VERSIONS.forEach((call, first) -> {
-            if (call.matcher(path).matches() && isOlder(major, minor, first)) {
+            if (call.matcher(path).matches() && isOlder(version, first)) {
                 throw new HttpFailure(400, exchange.method() + " " + path + " requires minimum API version " + first);
             }
         });
         inner.handle(exchange.at(path, Map.of(DockerRequest.API_VERSION, version)));
     }
 
-    private static boolean isOlder(int major, int minor, String than) {
-        int dot = than.indexOf('.');
-        int thanMajor = Integer.parseInt(than.substring(0, dot));
-        int thanMinor = Integer.parseInt(than.substring(dot + 1));
-        return major < thanMajor || (major == thanMajor && minor < thanMinor);
+    static boolean isOlder(String version, String than) {
+        return Arrays.compare(numbers(version), numbers(than)) < 0;
+    }
+
+    private static int[] numbers(String version) {
+        return Stream.of(version.split("\\.", 2)).mapToInt(Integer::parseInt).toArray();
     }
 }

@@ -1,12 +1,14 @@
 package dev.muster.docker.system;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
 import dev.muster.docker.image.ImageJson;
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.docker.volume.VolumeJson;
-import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
@@ -15,30 +17,24 @@ import dev.muster.worker.DiskUse;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.TaskNames;
-import java.io.IOException;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** {@code GET /system/df}: the disk usage of this node's images, containers and volumes. */
-public final class DockerDiskUse {
-    private static final ObjectMapper JSON = new ObjectMapper();
+/**
+ * {@code GET /system/df}: the disk usage of this node's images, containers and volumes.
+ *
+ * @param measure fails with a {@link RuntimeFailure}
+ */
+public record DockerDiskUse(Supplier<DiskUse> measure) {
     private static final Set<String> TYPES = new TreeSet<>(Set.of("build-cache", "container", "image", "volume"));
 
-    private final Supplier<DiskUse> measure;
-
-    /** @param measure fails with a {@link RuntimeFailure} */
-    public DockerDiskUse(Supplier<DiskUse> measure) {
-        this.measure = measure;
-    }
-
     public void addTo(Router router) {
-        router.add("GET", "/system/df", Rule.view(ObjectType.OBJECT), this::show);
+        new DockerRouter(router).get("/system/df", Rule.view(ObjectType.OBJECT), this::show);
     }
 
-    private void show(Exchange exchange) throws IOException {
-        Set<String> types = Set.copyOf(exchange.queryAll("type"));
+    private JsonNode show(DockerRequest request) {
+        Set<String> types = Set.copyOf(request.exchange().queryAll("type"));
         if (!TYPES.containsAll(types)) {
             throw new HttpFailure(400, "unknown object type in " + types + ": known are " + TYPES);
         }
@@ -48,7 +44,7 @@ public final class DockerDiskUse {
         } catch (RuntimeFailure failure) {
             throw new HttpFailure(503, "cannot measure what is on disk: " + failure.getMessage());
         }
-        ObjectNode body = JSON.createObjectNode();
+        ObjectNode body = DockerJson.object();
         if (wanted(types, "image")) {
             ArrayNode images = body.put("LayersSize", use.layersBytes()).putArray("Images");
             use.images().forEach(image -> images.add(image(image)));
@@ -64,7 +60,7 @@ public final class DockerDiskUse {
         if (wanted(types, "build-cache")) {
             body.putArray("BuildCache");
         }
-        exchange.respond(200, "application/json", JSON.writeValueAsBytes(body));
+        return body;
     }
 
     private static boolean wanted(Set<String> types, String type) {
@@ -79,13 +75,14 @@ public final class DockerDiskUse {
 
     private static ObjectNode container(DiskUse.Container container) {
         ContainerSummary summary = container.summary();
-        ObjectNode json = JSON.createObjectNode().put("Id", summary.id());
+        ObjectNode json = DockerJson.object().put("Id", summary.id());
         json.putArray("Names").add("/" + summary.labels().getOrDefault(TaskNames.NAME_LABEL, summary.id()));
         json.put("Image", ImageReference.familiar(summary.imageName()))
                 .put("Created", summary.createdAt().getEpochSecond())
                 .put("State", state(summary.phase()))
                 .put("SizeRw", container.bytes());
-        return texts(json, "Labels", summary.labels());
+        summary.labels().forEach(json.putObject("Labels")::put);
+        return json;
     }
 
     private static String state(ContainerSummary.Phase phase) {
@@ -100,12 +97,6 @@ public final class DockerDiskUse {
     private static ObjectNode volume(DiskUse.VolumeUse use) {
         ObjectNode json = VolumeJson.of(use.volume());
         json.putObject("UsageData").put("Size", use.bytes()).put("RefCount", use.users());
-        return json;
-    }
-
-    private static ObjectNode texts(ObjectNode json, String name, Map<String, String> texts) {
-        ObjectNode map = json.putObject(name);
-        texts.forEach(map::put);
         return json;
     }
 }

@@ -1,7 +1,6 @@
 package dev.muster.docker.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.LetterCase;
@@ -10,8 +9,10 @@ import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.Peer;
 import dev.muster.api.Plugin;
 import dev.muster.api.VersionResponse;
+import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.docker.request.DockerVersion;
-import dev.muster.http.Exchange;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
@@ -25,17 +26,17 @@ import java.util.function.Supplier;
 /**
  * {@code _ping}, {@code version} and {@code info} of the Docker-compatible API (1.51), answered from the daemon's local
  * knowledge.
+ *
+ * @param cluster the cluster as this node's manager sees it; empty on workers
  */
-public final class DockerSystem {
+public record DockerSystem(
+        Supplier<NodeInfoResponse> node,
+        Supplier<VersionResponse> version,
+        Supplier<Optional<ClusterSummary>> cluster,
+        InstantSource clock) {
     private static final String TWO_MANAGERS =
             "WARNING: Running Swarm in a two-manager configuration. This configuration"
                     + " provides no fault tolerance, and poses a high risk to lose control over the cluster.";
-
-    private final ObjectMapper json = new ObjectMapper();
-    private final Supplier<NodeInfoResponse> node;
-    private final Supplier<VersionResponse> version;
-    private final Supplier<Optional<ClusterSummary>> cluster;
-    private final InstantSource clock;
 
     /**
      * The data that a manager adds to {@code info}.
@@ -44,46 +45,32 @@ public final class DockerSystem {
      */
     public record ClusterSummary(JsonNode json, int nodes, int managers) {}
 
-    /** @param cluster the cluster as this node's manager sees it; empty on workers */
-    public DockerSystem(
-            Supplier<NodeInfoResponse> node,
-            Supplier<VersionResponse> version,
-            Supplier<Optional<ClusterSummary>> cluster,
-            InstantSource clock) {
-        this.node = node;
-        this.version = version;
-        this.cluster = cluster;
-        this.clock = clock;
-    }
-
     public void addTo(Router router) {
-        router.add("GET", "/_ping", Rule.view(ObjectType.OBJECT), this::ping)
+        new DockerRouter(router)
+                .add("GET", "/_ping", Rule.view(ObjectType.OBJECT), this::ping)
                 .add("HEAD", "/_ping", Rule.view(ObjectType.OBJECT), this::ping)
-                .add("GET", "/version", Rule.view(ObjectType.OBJECT), e -> respond(e, versionJson()))
-                .add("GET", "/info", Rule.view(ObjectType.OBJECT), e -> respond(e, infoJson()));
+                .get("/version", Rule.view(ObjectType.OBJECT), _ -> versionJson())
+                .get("/info", Rule.view(ObjectType.OBJECT), _ -> infoJson());
     }
 
-    private void ping(Exchange exchange) throws IOException {
+    private void ping(DockerRequest request) throws IOException {
         NodeInfoResponse info = node.get();
         String swarm = state(info.getState());
         if (info.getState() == LocalNodeState.LOCAL_ACTIVE) {
             swarm += info.getControlAvailable() ? "/manager" : "/worker";
         }
-        exchange.responseHeader("Swarm", swarm)
+        request.exchange()
+                .responseHeader("Swarm", swarm)
                 .responseHeader("Builder-Version", "1")
                 .responseHeader("Cache-Control", "no-cache, no-store, must-revalidate")
                 .responseHeader("Pragma", "no-cache");
-        byte[] body = exchange.method().equals("HEAD") ? new byte[0] : "OK".getBytes(StandardCharsets.UTF_8);
-        exchange.respond(200, "text/plain; charset=utf-8", body);
-    }
-
-    private void respond(Exchange exchange, ObjectNode body) throws IOException {
-        exchange.respond(200, "application/json", json.writeValueAsBytes(body));
+        byte[] body = request.exchange().method().equals("HEAD") ? new byte[0] : "OK".getBytes(StandardCharsets.UTF_8);
+        request.exchange().respond(200, "text/plain; charset=utf-8", body);
     }
 
     private ObjectNode versionJson() {
         VersionResponse v = version.get();
-        ObjectNode body = json.createObjectNode();
+        ObjectNode body = DockerJson.object();
         body.putObject("Platform").put("Name", "Muster");
         ArrayNode components = body.putArray("Components");
         ObjectNode engine =
@@ -118,7 +105,7 @@ public final class DockerSystem {
 
     private ObjectNode infoJson() {
         NodeInfoResponse info = node.get();
-        ObjectNode body = json.createObjectNode();
+        ObjectNode body = DockerJson.object();
         body.put("ID", info.getNodeId())
                 .put(
                         "Containers",
@@ -175,7 +162,7 @@ public final class DockerSystem {
     }
 
     private ObjectNode swarmJson(NodeInfoResponse info) {
-        ObjectNode swarm = json.createObjectNode();
+        ObjectNode swarm = DockerJson.object();
         swarm.put("NodeID", info.getNodeId())
                 .put("NodeAddr", info.getNodeAddress())
                 .put("LocalNodeState", state(info.getState()))

@@ -1,9 +1,8 @@
 package dev.muster.docker.volume;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.volume.Volume;
-import java.util.Map;
 
 /** A volume in the format of Docker's API. */
 public final class VolumeJson {
@@ -13,28 +12,22 @@ public final class VolumeJson {
     private VolumeJson() {}
 
     public static ObjectNode of(Volume volume) {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
+        ObjectNode json = DockerJson.object()
                 .put("Name", volume.name())
                 .put("Driver", Volume.DRIVER)
                 .put("Scope", "local")
                 .put("Mountpoint", volume.mountpoint().toString())
                 .put("CreatedAt", volume.createdAt().toString());
-        ObjectNode labels = texts(json, "Labels", volume.labels());
+        ObjectNode labels = json.putObject("Labels");
+        volume.labels().forEach(labels::put);
         if (isAnonymous(volume)) {
             labels.put(ANONYMOUS, "");
         }
-        texts(json, "Options", volume.options());
+        volume.options().forEach(json.putObject("Options")::put);
         return json;
     }
 
     static boolean isAnonymous(Volume volume) {
         return volume.anonymous() || volume.labels().containsKey(ANONYMOUS);
-    }
-
-    private static ObjectNode texts(ObjectNode json, String name, Map<String, String> texts) {
-        ObjectNode map = json.putObject(name);
-        texts.forEach(map::put);
-        return map;
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.docker.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
@@ -33,7 +34,7 @@ class ProgressStreamTest {
                                 "POST",
                                 "/work",
                                 Rule.view(ObjectType.OBJECT),
-                                exchange -> ProgressStream.serve(exchange, work)));
+                                exchange -> ProgressStream.serve(new DockerRequest(exchange), work)));
     }
 
     @Test
