@@ -6,7 +6,6 @@ import dev.muster.api.KeySelection;
 import dev.muster.api.LetterCase;
 import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
-import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.container.TaskContainer.State;
 import java.time.Instant;
@@ -46,12 +45,12 @@ final class ContainerFilter {
     private static final Pattern PORTS = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?(?:/(tcp|udp|sctp))?");
 
     private final Map<String, List<String>> filters = new TreeMap<>();
-    private final Containers containers;
+
     private final Optional<Instant> before;
     private final Optional<Instant> since;
 
     /** @param all all containers, including those that filters name for comparison */
-    ContainerFilter(List<Filter> given, Containers containers, List<TaskContainer> all) {
+    ContainerFilter(List<Filter> given, List<TaskContainer> all) {
         given.forEach(filter -> filters.put(filter.getKey(), filter.getValuesList()));
         for (String key : filters.keySet()) {
             if (!KNOWN.contains(key)) {
@@ -61,7 +60,6 @@ final class ContainerFilter {
         requireWords("status", STATES);
         requireWords("is-task", Set.of("true", "1", "false", "0"));
 
-        this.containers = containers;
         this.before = madeAt("before", all);
         this.since = madeAt("since", all);
     }
@@ -121,9 +119,9 @@ final class ContainerFilter {
                                 || Attachments.name(container, network).equals(value));
             case "status" -> LetterCase.lower(container.state().name()).equals(value);
             case "volume" ->
-                MountPoints.of(containers.node(), container).stream()
-                        .anyMatch(mount -> mount.name().equals(value)
-                                || mount.destination().equals(value));
+                container.mounts().stream()
+                        .anyMatch(mount -> MountPoints.volume(mount).equals(value)
+                                || mount.getTarget().equals(value));
             default -> throw new IllegalStateException(key);
         };
     }

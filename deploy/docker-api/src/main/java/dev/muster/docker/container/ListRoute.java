@@ -11,7 +11,7 @@ record ListRoute(Containers containers) {
 
     void list(DockerRequest request) throws IOException {
         var all = containers.all();
-        var filter = new ContainerFilter(request.filters(), containers, all);
+        var filter = new ContainerFilter(request.filters(), all);
         int limit = request.number("limit").orElse(0);
         boolean ended = request.isOn("all") || limit > 0 || filter.wantsEnded();
         var summary = new SummaryJson(containers.node());

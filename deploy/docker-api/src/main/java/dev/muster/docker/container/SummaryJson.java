@@ -6,6 +6,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.RoughDuration;
+import dev.muster.docker.form.StandaloneForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A container as a list shows it. */
@@ -29,19 +31,15 @@ record SummaryJson(NodeServices node) {
                 .put("ImageID", imageId(container))
                 .put(
                         "Command",
-                        String.join(
-                                " ",
-                                command(container).stream()
-                                        .map(SummaryJson::quoted)
-                                        .toList()))
+                        command(container).stream().map(SummaryJson::quoted).collect(Collectors.joining(" ")))
                 .put("Created", container.createdAt().getEpochSecond())
                 .set("Ports", portsJson(container));
         container.labels().forEach(json.putObject("Labels")::put);
         json.put("State", word(container.state()))
                 .put("Status", status(container, node.clock().instant()));
-        json.putObject("HostConfig").put("NetworkMode", HostConfigJson.networkMode(container));
+        json.putObject("HostConfig").put("NetworkMode", EffectiveSpec.networkMode(container));
         json.putObject("NetworkSettings").set("Networks", new Attachments(node).json(container, false));
-        json.set("Mounts", MountPoints.json(MountPoints.of(node, container)));
+        json.set("Mounts", MountPoints.json(node, container));
         return json;
     }
 
@@ -113,7 +111,7 @@ record SummaryJson(NodeServices node) {
             ports.add(new Port(
                     port.getTargetPort(),
                     container.runs() ? port.getPublishedPort() : 0,
-                    protocol(port),
+                    StandaloneForms.protocol(port),
                     PortAddresses.shown(port, "0.0.0.0")));
         }
         for (String exposed : exposed(container)) {
@@ -129,10 +127,6 @@ record SummaryJson(NodeServices node) {
             }
         }
         return ports;
-    }
-
-    static String protocol(PortConfig port) {
-        return LetterCase.lower(port.getProtocol().name()).replaceFirst(".*_", "");
     }
 
     static List<String> exposed(TaskContainer container) {

@@ -139,11 +139,11 @@ public final class ContainerForms {
             .always("ConfigID")
             .always("ConfigName");
 
-    public static final Form<Ulimit> ULIMIT =
+    static final Form<Ulimit> ULIMIT =
             Form.of(Ulimit.getDefaultInstance()).always("Name").always("Hard").always("Soft");
 
     /** The form that the API uses for a stand-alone container: Docker's services have no devices. */
-    public static final Form<Device> DEVICE = Form.of(Device.getDefaultInstance())
+    static final Form<Device> DEVICE = Form.of(Device.getDefaultInstance())
             .always("PathOnHost", "source")
             .always("PathInContainer", "target")
             .always("CgroupPermissions", "permissions");

@@ -3,7 +3,9 @@ package dev.muster.docker.form;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.muster.api.LetterCase;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -84,6 +87,11 @@ public final class Form<M extends Message> implements Codec<M> {
         return with(name, field, codec, When.SET, Optional.of(unset));
     }
 
+    /** A list that is written as {@code null} if it is empty, as Go writes it. */
+    Form<M> orNull(String name, String field) {
+        return orElse(name, field, plain(field), NullNode.getInstance());
+    }
+
     /** A field that a request must have, because its default value would have an effect. */
     Form<M> required(String name) {
         return with(name, name, plain(name), When.REQUIRED, Optional.empty());
@@ -94,7 +102,7 @@ public final class Form<M extends Message> implements Codec<M> {
         return with(name, field, codec, When.NEVER, Optional.empty());
     }
 
-    /** A nested message whose fields appear in JSON next to the fields of this message. */
+    /** A nested message whose fields appear in JSON next to the fields of this message. May be declared in pieces. */
     <N extends Message> Form<M> inline(String field, Form<N> form) {
         return with(new Part.Inline<>(descriptor(field), form));
     }
@@ -115,6 +123,15 @@ public final class Form<M extends Message> implements Codec<M> {
 
     Form<M> fixed(String name, JsonNode value) {
         return fixed(name, _ -> true, value);
+    }
+
+    /** A field that is computed and never read. Left out if the function returns a missing node. */
+    Form<M> output(String name, Function<M, JsonNode> value) {
+        return with(new Part.Output<>(name, value));
+    }
+
+    Form<M> output(String name, String text) {
+        return output(name, _ -> TextNode.valueOf(text));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A part of a {@link Form}: one or more JSON fields, in both directions. */
@@ -135,7 +136,8 @@ sealed interface Part<M extends Message> {
         public void read(ObjectNode json, String where, Message.Builder message) {
             N inner = form.read(json, where);
             if (!isEmpty(inner)) {
-                message.setField(field, inner);
+                var earlier = (Message) message.getField(field);
+                message.setField(field, earlier.toBuilder().mergeFrom(inner).build());
             }
         }
     }
@@ -179,6 +181,20 @@ sealed interface Part<M extends Message> {
                         400, "invalid " + path(where, name) + ": " + sent + ": only " + value + " is supported");
             }
         }
+    }
+
+    /** A field that is only written. */
+    record Output<M extends Message>(String name, Function<M, JsonNode> value) implements Part<M> {
+        @Override
+        public void write(M message, ObjectNode json) {
+            JsonNode written = value.apply(message);
+            if (!written.isMissingNode()) {
+                json.set(name, written);
+            }
+        }
+
+        @Override
+        public void read(ObjectNode json, String where, Message.Builder message) {}
     }
 
     private static boolean isEmpty(Object value) {

@@ -1,6 +1,8 @@
 package dev.muster.docker.form;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.api.ContainerLimits;
@@ -8,6 +10,7 @@ import dev.muster.api.ContainerRestart;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
+import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
@@ -24,11 +27,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the settings that Docker's clients send for a stand-alone container. An unsupported option is refused with an
- * error that names it. Pure.
+ * The forms of a single container's settings, as Docker's clients send them and as {@code inspect} shows them. An
+ * unsupported option is refused with an error that names it. Pure.
  */
 public final class StandaloneForms {
-    private static final String HOST_CONFIG = "HostConfig";
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int SHORT_ID = 12;
 
     /**
@@ -41,94 +44,151 @@ public final class StandaloneForms {
         IOMaximumBandwidth IOMaximumIOps IpcMode=private Isolation=default KernelMemory KernelMemoryTCP Links MaskedPaths
         MemorySwappiness=-1 OomKillDisable PidMode ReadonlyPaths Runtime=runc StorageOpt UTSMode UsernsMode=host VolumeDriver=local""".split("\\s+"));
 
+    /** {@code NAME:ADDRESS} in JSON; a line of /etc/hosts with one name in the spec. */
     private static final Codec<String> EXTRA_HOST = Codec.of(
-            TextNode::valueOf,
+            line -> TextNode.valueOf(line.replaceFirst("(.*) (.*)", "$2:$1")),
             (json, where) -> ExtraHost.parse(PlainCodecs.text(json, where)).line());
 
-    private static final Form<ContainerSpec> CONTAINER = Form.of(ContainerSpec.getDefaultInstance())
-            .some("Image")
-            .some("Labels")
-            .some("Entrypoint", "command")
-            .some("Cmd", "args")
-            .some("Hostname")
-            .some("Env")
-            .some("WorkingDir", "dir")
-            .some("User")
-            .some("StopSignal")
-            .some("Tty")
-            .some("OpenStdin")
-            .some("Healthcheck", "healthcheck", ContainerForms.HEALTH)
-            .group(
-                    HOST_CONFIG,
-                    Form.of(ContainerSpec.getDefaultInstance())
-                            .some("GroupAdd", "groups")
-                            .some("Init")
-                            .some("ReadonlyRootfs", "read_only")
-                            .some("Mounts", "mounts", ContainerForms.MOUNT)
-                            .some("ExtraHosts", "hosts", EXTRA_HOST)
-                            .inline(
-                                    "dns",
-                                    Form.of(DnsConfig.getDefaultInstance())
-                                            .some("Dns", "nameservers")
-                                            .some("DnsSearch", "search")
-                                            .some("DnsOptions", "options"))
+    private static final Form<ContainerRestart> RESTART =
+            Form.of(ContainerRestart.getDefaultInstance()).always("Name").always("MaximumRetryCount");
+
+    private static final Form<Driver> LOG =
+            Form.of(Driver.getDefaultInstance()).always("Type", "name").always("Config", "options");
+
+    private static final Form<DnsConfig> DNS = Form.of(DnsConfig.getDefaultInstance())
+            .always("Dns", "nameservers")
+            .always("DnsOptions", "options")
+            .always("DnsSearch", "search");
+
+    private static final Form<ContainerLimits> LIMITS = Form.of(ContainerLimits.getDefaultInstance())
+            .always("CpuShares")
+            .always("Memory")
+            .always("NanoCpus")
+            .output("CgroupParent", "")
+            .always("BlkioWeight")
+            .always("CpuPeriod")
+            .always("CpuQuota")
+            .always("CpusetCpus")
+            .always("CpusetMems")
+            .always("MemoryReservation")
+            .always("MemorySwap")
+            .output("MemorySwappiness", _ -> JSON.nullNode())
+            .output("OomKillDisable", _ -> BooleanNode.FALSE)
+            .orNull("PidsLimit", "pids_limit");
+
+    private static final Form<ContainerSpec> ISOLATION = container()
+            .orNull("CapAdd", "capability_add")
+            .orNull("CapDrop", "capability_drop")
+            .output("CgroupnsMode", "private")
+            .inline("dns", DNS)
+            .orElse("ExtraHosts", "hosts", EXTRA_HOST, JSON.nullNode())
+            .orNull("GroupAdd", "groups")
+            .output("IpcMode", "private")
+            .output("Cgroup", "")
+            .output("Links", _ -> JSON.nullNode())
+            .always("OomScoreAdj")
+            .output("PidMode", "")
+            .always("Privileged")
+            .always("ReadonlyRootfs", "read_only")
+            .output("UTSMode", "")
+            .output("UsernsMode", "");
+
+    /** {@link #created} reads the network mode, the ports and the console size. */
+    public static final Form<StandaloneSpec> HOST_CONFIG = Form.of(StandaloneSpec.getDefaultInstance())
+            .output("ContainerIDFile", "")
+            .orNull("Binds", "binds")
+            .some("LogConfig", "log_driver", LOG)
+            .output("NetworkMode", "default")
+            .output("PortBindings", StandaloneForms::portBindings)
+            .some("RestartPolicy", "restart", RESTART)
+            .always("AutoRemove")
+            .output("VolumeDriver", "")
+            .always("PublishAllPorts")
+            .orNull("VolumesFrom", "volumes_from")
+            .some("Tmpfs")
+            .inline("container", container().some("Mounts", "mounts", ContainerForms.MOUNT))
+            .output("ConsoleSize", _ -> JSON.arrayNode().add(0).add(0))
+            .inline("container", ISOLATION)
+            .always("ShmSize")
+            .inline(
+                    "container",
+                    container()
                             .some("Sysctls")
-                            .some("CapAdd", "capability_add")
-                            .some("CapDrop", "capability_drop")
-                            .some("Ulimits", "ulimits", ContainerForms.ULIMIT)
-                            .some("OomScoreAdj")
-                            .some("Isolation")
-                            .some("Privileged")
-                            .some("Devices", "devices", ContainerForms.DEVICE));
+                            .output("Runtime", "runc")
+                            .always("Isolation")
+                            .some("Init"))
+            .orNull("SecurityOpt", "security_opt")
+            .inline("limits", LIMITS)
+            .inline("container", container().always("Devices", "devices", ContainerForms.DEVICE))
+            .inline("container", container().always("Ulimits", "ulimits", ContainerForms.ULIMIT));
+
+    private static final Form<ContainerSpec> PROCESS = container()
+            .always("Env")
+            .orNull("Cmd", "args")
+            .some("Healthcheck", "healthcheck", ContainerForms.HEALTH)
+            .always("Image");
+
+    /** {@link #created} reads the ports, the volumes and the timeout. Here, the binds are the paths of volumes. */
+    public static final Form<StandaloneSpec> CONFIG = Form.of(StandaloneSpec.getDefaultInstance())
+            .inline(
+                    "container",
+                    container().always("Hostname").output("Domainname", "").always("User"))
+            .always("AttachStdin")
+            .always("AttachStdout")
+            .always("AttachStderr")
+            .output("ExposedPorts", spec -> set(spec.getExposedPortsList(), JSON.missingNode()))
+            .inline("container", container().always("Tty").always("OpenStdin"))
+            .always("StdinOnce")
+            .inline("container", PROCESS)
+            .output("Volumes", spec -> set(spec.getBindsList(), JSON.nullNode()))
+            .inline("container", container().always("WorkingDir", "dir").orNull("Entrypoint", "command"))
+            .output("OnBuild", _ -> JSON.nullNode())
+            .inline("container", container().always("Labels").some("StopSignal"))
+            .output("StopTimeout", spec -> stopTimeout(spec.getContainer()));
+
+    private static final Form<StandaloneSpec> SPEC = CONFIG.group("HostConfig", HOST_CONFIG);
 
     private static final Form<StandaloneSpec> CHANGEABLE = Form.of(StandaloneSpec.getDefaultInstance())
-            .some(
-                    "RestartPolicy",
-                    "restart",
-                    Form.of(ContainerRestart.getDefaultInstance()).some("Name").some("MaximumRetryCount"))
-            .inline(
-                    "limits",
-                    Form.of(ContainerLimits.getDefaultInstance())
-                            .some("Memory")
-                            .some("MemoryReservation")
-                            .some("MemorySwap")
-                            .some("NanoCpus")
-                            .some("CpuShares")
-                            .some("CpuPeriod")
-                            .some("CpuQuota")
-                            .some("CpusetCpus")
-                            .some("CpusetMems")
-                            .some("PidsLimit")
-                            .some("BlkioWeight"));
-
-    private static final Form<StandaloneSpec> SPEC = Form.of(StandaloneSpec.getDefaultInstance())
-            .inline("container", CONTAINER)
-            .some("StdinOnce")
-            .some("AttachStdin")
-            .some("AttachStdout")
-            .some("AttachStderr")
-            .group(
-                    HOST_CONFIG,
-                    CHANGEABLE
-                            .some("AutoRemove")
-                            .some("PublishAllPorts")
-                            .some("Binds")
-                            .some("Tmpfs")
-                            .some("VolumesFrom")
-                            .some("SecurityOpt")
-                            .some("ShmSize")
-                            .some(
-                                    "LogConfig",
-                                    "log_driver",
-                                    Form.of(Driver.getDefaultInstance())
-                                            .some("Type", "name")
-                                            .some("Config", "options")));
+            .some("RestartPolicy", "restart", RESTART)
+            .inline("limits", LIMITS);
 
     private static final Form<NetworkAttachmentConfig> ENDPOINT = Form.of(NetworkAttachmentConfig.getDefaultInstance())
             .some("Aliases")
             .some("DriverOpts");
 
     private StandaloneForms() {}
+
+    private static Form<ContainerSpec> container() {
+        return Form.of(ContainerSpec.getDefaultInstance());
+    }
+
+    /** Go's form of a set: an object whose values are empty. */
+    private static JsonNode set(List<String> members, JsonNode ifEmpty) {
+        var json = JSON.objectNode();
+        members.forEach(json::putObject);
+        return members.isEmpty() ? ifEmpty : json;
+    }
+
+    private static JsonNode stopTimeout(ContainerSpec spec) {
+        return spec.hasStopGracePeriod()
+                ? JSON.numberNode(spec.getStopGracePeriod().getSeconds())
+                : JSON.missingNode();
+    }
+
+    private static JsonNode portBindings(StandaloneSpec spec) {
+        var json = JSON.objectNode();
+        for (var port : spec.getPortsList()) {
+            json.withArrayProperty(port.getTargetPort() + "/" + protocol(port))
+                    .addObject()
+                    .put("HostIp", port.getHostIp())
+                    .put("HostPort", port.getPublishedPort() == 0 ? "" : Integer.toString(port.getPublishedPort()));
+        }
+        return json;
+    }
+
+    public static String protocol(PortConfig port) {
+        return LetterCase.lower(port.getProtocol().name()).replaceFirst(".*_", "");
+    }
 
     /** The body of {@code POST /containers/create}. */
     public static StandaloneSpec created(JsonNode sent) {
@@ -138,7 +198,7 @@ public final class StandaloneForms {
                 body.putArray(words).add(sent.get(words));
             }
         }
-        var host = at(body, HOST_CONFIG);
+        var host = at(body, "HostConfig");
         refuse(body, List.of("Domainname", "MacAddress"));
         refuse(host, NOT_HERE);
         try {
@@ -218,7 +278,7 @@ public final class StandaloneForms {
         var endpoints = at(at(body, "NetworkingConfig"), "EndpointsConfig");
         var mode = at(body, "NetworkDisabled").asBoolean()
                 ? "none"
-                : at(at(body, HOST_CONFIG), "NetworkMode").asText("");
+                : at(at(body, "HostConfig"), "NetworkMode").asText("");
         var names = new LinkedHashSet<String>();
         if (!mode.isEmpty() && !mode.equals("default")) {
             // In a copied description, the mode may be the id of a network that is listed by its name.
