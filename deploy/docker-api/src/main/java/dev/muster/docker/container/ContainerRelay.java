@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Forwards one request about a container to the container's node, and relays the response, whatever its form. Used
  * once, by the request's thread.
  */
-public final class ContainerRelay {
+final class ContainerRelay {
     private static final System.Logger LOG = System.getLogger(ContainerRelay.class.getName());
     private static final int PIECE_BYTES = 32 * 1024;
 
@@ -41,7 +41,7 @@ public final class ContainerRelay {
      *
      * @param path with the container's id
      */
-    public static ContainerRequest request(Exchange exchange, String path) {
+    static ContainerRequest request(Exchange exchange, String path) {
         var caller = exchange.caller();
         var request = ContainerRequest.newBuilder()
                 .setMethod(exchange.method())
@@ -58,7 +58,7 @@ public final class ContainerRelay {
     }
 
     /** Returns when the response has been sent. */
-    public static void run(Exchange exchange, Conversation<RelayInput, RelayOutput> node) throws IOException {
+    static void run(Exchange exchange, Conversation<RelayInput, RelayOutput> node) throws IOException {
         exchange.onClientGone(node::close);
         var relay = new ContainerRelay(exchange, node);
         try (node) {

@@ -3,9 +3,9 @@ package dev.muster.docker.container;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
-import dev.muster.api.RelayInput;
-import dev.muster.api.RelayOutput;
-import dev.muster.docker.container.ContainerPlaces.Place;
+import dev.muster.api.Task;
+import dev.muster.docker.request.DockerRequest;
+import dev.muster.docker.request.DockerRouter;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Route;
@@ -19,10 +19,10 @@ import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Recorded;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
-import dev.muster.rpc.Rule;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
+import dev.muster.worker.task.TaskNames;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,7 +41,7 @@ public final class DockerContainers {
     private final Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec;
     private final ContainerApi api;
     private final Supplier<Optional<Control>> manager;
-    private final ContainerPlaces places;
+    private final Supplier<String> ownId;
     private final RandomGenerator random;
 
     /**
@@ -63,27 +63,26 @@ public final class DockerContainers {
         this.exec = exec;
         this.api = api;
         this.manager = manager;
-        this.places = new ContainerPlaces(containers, manager, ownId);
+        this.ownId = ownId;
         this.random = random;
     }
 
     public void addTo(Router router) {
+        var routes = new DockerRouter(router);
         for (Route route : api.routes()) {
-            router.add(
-                    route,
-                    route.pattern().startsWith(ContainerApi.CONTAINER)
-                            ? exchange -> answer(exchange, route.rule())
-                            : api);
+            if (route.pattern().startsWith(ContainerApi.CONTAINER)) {
+                routes.add(route.method(), route.pattern(), route.rule(), request -> forward(request, route));
+            } else {
+                router.add(route, api);
+            }
         }
-        new ExecRoutes(new Way(), random).addTo(router);
+        new ExecRoutes(this::locate, random).addTo(router);
         new DockerStandalones(
-                        containers, manager, (container, action) -> note(here(containers.get(container)), action, ""))
+                        containers,
+                        manager,
+                        (id, action) -> audit(containers.get(id).task(), action, ""))
                 .addTo(router);
         Unsupported.addTo(router);
-    }
-
-    private static Place here(TaskContainer container) {
-        return new Place(container.id(), container.task(), Optional.empty());
     }
 
     /**
@@ -99,10 +98,9 @@ public final class DockerContainers {
                     : containers.find(order.getTask());
             return found.map(one -> {
                 Execs.check(order);
-                var place = here(containers.running(one.id()));
-                note(place, "Exec", Execs.describe(order));
-                return exec.apply(order.toBuilder()
-                        .setTask(place.task().getId())
+                var local = new Local(containers.running(one.id()).task());
+                return local.exec(order.toBuilder()
+                        .setTask(local.task().getId())
                         .clearRequest()
                         .build());
             });
@@ -111,36 +109,37 @@ public final class DockerContainers {
         }
     }
 
-    private void answer(Exchange exchange, Rule rule) throws IOException {
-        var action = Optional.of(rule.action()).filter(_ -> rule.recorded() == Recorded.CONTAINER_ACTION);
-        var place = find(exchange.pathParameter("id"));
-        var segments = exchange.path().split("/", -1);
-        segments[ID_SEGMENT] = place.containerId();
-        var path = String.join("/", segments);
-        if (place.elsewhere().isEmpty()) {
-            action.ifPresent(done -> note(place, done, ""));
-            api.handle(exchange.at(path));
-            return;
-        }
-        Conversation<RelayInput, RelayOutput> node;
-        try {
-            var remote = place.elsewhere().get().containers();
-            action.ifPresent(done -> remote.record(place.task(), done, ""));
-            node = remote.ask(place.task(), ContainerRelay.request(exchange, path));
-        } catch (RpcFailure e) {
-            throw new HttpFailure(e.code().httpStatus(), e.text());
-        }
-        ContainerRelay.run(exchange, node);
+    private void forward(DockerRequest request, Route route) throws IOException {
+        var location = locate(request.id());
+        var segments = request.exchange().path().split("/", -1);
+        segments[ID_SEGMENT] = location.containerId();
+        var action =
+                Optional.of(route.rule().action()).filter(_ -> route.rule().recorded() == Recorded.CONTAINER_ACTION);
+        location.serve(request.exchange(), String.join("/", segments), action);
     }
 
-    private Place find(String reference) {
+    /** A full name or id is looked up on this node first, which works even if no other node answers. */
+    private ContainerLocation locate(String reference) {
         try {
-            return places.find(reference);
+            return containers
+                    .exact(reference)
+                    .<ContainerLocation>map(found -> new Local(found.task()))
+                    .or(() -> manager.get().flatMap(control -> inCluster(control, reference)))
+                    .orElseGet(() -> new Local(containers.get(reference).task()));
         } catch (ContainerFailure e) {
-            throw new HttpFailure(
-                    e.kind() == ContainerFailure.Kind.NOT_FOUND ? 404 : 400, String.valueOf(e.getMessage()));
+            throw new HttpFailure(ContainerApi.status(e), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<ContainerLocation> inCluster(Control control, String reference) {
+        try {
+            var task = control.containers().find(reference);
+            return Optional.of(task.getNodeId().equals(ownId.get()) ? new Local(task) : new Remote(control, task));
         } catch (RpcFailure e) {
-            throw new HttpFailure(e.code().httpStatus(), e.text());
+            if (e.code() == RpcCode.NOT_FOUND || e.code() == RpcCode.UNAVAILABLE) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 
@@ -148,7 +147,7 @@ public final class DockerContainers {
      * Writes the audit entry without waiting for it. The caller is root on this host, and needs local actions most when
      * no other node answers.
      */
-    private void note(Place place, String action, String detail) {
+    private void audit(Task task, String action, String detail) {
         var control = manager.get();
         var actor = CurrentActor.current();
         if (control.isPresent() && actor.isPresent()) {
@@ -156,42 +155,76 @@ public final class DockerContainers {
                     .name("container-record")
                     .start(() -> CurrentActor.as(actor.get(), () -> {
                         try {
-                            control.get().containers().record(place.task(), action, detail);
+                            control.get().containers().record(task, action, detail);
                         } catch (RpcFailure e) {
                             LOG.log(System.Logger.Level.WARNING, "{0} is not recorded: {1}", action, e.text());
                         }
                         return action;
                     }));
         } else {
-            actor.ifPresent(who -> AuditLog.write(ContainerCalls.entry(place.task(), action, detail).toBuilder()
+            actor.ifPresent(who -> AuditLog.write(ContainerCalls.entry(task, action, detail).toBuilder()
                     .setActor(who)
                     .build()));
         }
     }
 
-    /** Runs commands locally, or through the managers. */
-    private final class Way implements ExecRoutes.Way {
-        @Override
-        public ExecRoutes.Place find(String reference) {
-            var place = DockerContainers.this.find(reference);
-            if (place.elsewhere().isEmpty()
-                    && containers
-                            .exact(place.containerId())
-                            .filter(TaskContainer::runs)
-                            .isEmpty()) {
-                throw new HttpFailure(409, "container " + place.containerId() + " is not running");
-            }
-            return new ExecRoutes.Place(place.containerId(), place.task().getId());
+    private final class Local implements ContainerLocation {
+        private final Task task;
+
+        Local(Task task) {
+            this.task = task;
         }
 
         @Override
-        public Conversation<ExecInput, ExecOutput> open(ExecOrder order) {
-            var place = DockerContainers.this.find(order.getTask());
-            if (place.elsewhere().isPresent()) {
-                return place.elsewhere().get().execs().open(order);
+        public String containerId() {
+            return TaskNames.containerId(task.getId());
+        }
+
+        @Override
+        public Task task() {
+            return task;
+        }
+
+        @Override
+        public void requireRunning() {
+            if (containers.exact(containerId()).filter(TaskContainer::runs).isEmpty()) {
+                throw new HttpFailure(409, "container " + containerId() + " is not running");
             }
-            note(place, "Exec", Execs.describe(order));
+        }
+
+        @Override
+        public void serve(Exchange exchange, String path, Optional<String> action) throws IOException {
+            action.ifPresent(name -> audit(task, name, ""));
+            api.handle(exchange.at(path));
+        }
+
+        @Override
+        public Conversation<ExecInput, ExecOutput> exec(ExecOrder order) {
+            audit(task, "Exec", Execs.describe(order));
             return exec.apply(order);
+        }
+    }
+
+    private record Remote(Control control, Task task) implements ContainerLocation {
+        @Override
+        public String containerId() {
+            return task.getStatus().getContainer().getContainerId();
+        }
+
+        @Override
+        public void requireRunning() {
+            // The manager checks it when a command starts.
+        }
+
+        @Override
+        public void serve(Exchange exchange, String path, Optional<String> action) throws IOException {
+            action.ifPresent(name -> control.containers().record(task, name, ""));
+            ContainerRelay.run(exchange, control.containers().ask(task, ContainerRelay.request(exchange, path)));
+        }
+
+        @Override
+        public Conversation<ExecInput, ExecOutput> exec(ExecOrder order) {
+            return control.execs().open(order);
         }
     }
 }

@@ -22,45 +22,28 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates, starts and inspects commands in containers by id, as Docker's clients do. The code that creates this object
- * decides how a container is reached. Any thread.
+ * Creates, starts and inspects commands in containers by id, as Docker's clients do. Any thread.
  */
-public final class ExecRoutes {
+final class ExecRoutes {
     /** Above this number, commands that have ended are forgotten, oldest first. */
     private static final int KEPT = 1000;
 
     private static final int ID_BYTES = 32;
 
-    /** Access to containers. It is a boundary, because containers on other nodes are reached through managers. */
-    public interface Way {
-        /**
-         * Finds a container that runs.
-         *
-         * @throws HttpFailure if there is none
-         */
-        Place find(String reference);
-
-        /**
-         * Runs a command.
-         *
-         * @throws RpcFailure if the command is refused, or the container cannot be reached
-         */
-        Conversation<ExecInput, ExecOutput> open(ExecOrder order);
-    }
-
-    /** A container, and its task. */
-    public record Place(String containerId, String taskId) {}
-
-    private final Way way;
+    private final Function<String, ContainerLocation> containers;
     private final RandomGenerator random;
     private final Map<String, ExecSession> sessions = new LinkedHashMap<>();
 
-    /** @param random must be unguessable and thread-safe, because an id lets a client follow a command */
-    public ExecRoutes(Way way, RandomGenerator random) {
-        this.way = way;
+    /**
+     * @param containers finds a container, or throws {@link HttpFailure}
+     * @param random must be unguessable and thread-safe, because an id lets a client follow a command
+     */
+    ExecRoutes(Function<String, ContainerLocation> containers, RandomGenerator random) {
+        this.containers = containers;
         this.random = random;
     }
 
@@ -91,20 +74,22 @@ public final class ExecRoutes {
                     "a command has no more privileges than its container: run a service with --privileged instead");
         }
         var keys = AttachRoute.detachKeys(body.path("DetachKeys").asText(""));
-        var place = way.find(request.id());
+        var container = containers.apply(request.id());
+        container.requireRunning();
         byte[] name = new byte[ID_BYTES];
         random.nextBytes(name);
         var id = HexFormat.of().formatHex(name);
         var streams = new ExecSession.Streams(
                 body.path("AttachStdout").asBoolean(), body.path("AttachStderr").asBoolean());
-        keep(new ExecSession(id, place, order(id, place, body), streams, keys));
+        keep(new ExecSession(
+                id, container.containerId(), order(id, container.task().getId(), body), streams, keys));
         request.respond(201, DockerJson.object().put("Id", id));
     }
 
-    private static ExecOrder order(String id, Place place, JsonNode body) {
+    private static ExecOrder order(String id, String taskId, JsonNode body) {
         return ExecOrder.newBuilder()
                 .setExecId(id)
-                .setTask(place.taskId())
+                .setTask(taskId)
                 .addAllCommand(texts(body.path("Cmd")))
                 .addAllEnv(texts(body.path("Env")))
                 .setUser(body.path("User").asText(""))
@@ -163,7 +148,7 @@ public final class ExecRoutes {
         }
         Conversation<ExecInput, ExecOutput> command;
         try {
-            command = way.open(order);
+            command = containers.apply(order.getTask()).exec(order);
         } catch (RpcFailure e) {
             session.ended(1);
             throw e;

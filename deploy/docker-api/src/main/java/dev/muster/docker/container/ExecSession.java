@@ -38,7 +38,7 @@ final class ExecSession {
     record Streams(boolean output, boolean errors) {}
 
     private final String id;
-    private final ExecRoutes.Place place;
+    private final String containerId;
     private final ExecOrder order;
     private final Streams streams;
     private final DetachKeys keys;
@@ -50,9 +50,9 @@ final class ExecSession {
     /** No client is attached, so the command's output is dropped. */
     private volatile boolean left;
 
-    ExecSession(String id, ExecRoutes.Place place, ExecOrder order, Streams streams, DetachKeys keys) {
+    ExecSession(String id, String containerId, ExecOrder order, Streams streams, DetachKeys keys) {
         this.id = id;
-        this.place = place;
+        this.containerId = containerId;
         this.order = order;
         this.streams = streams;
         this.keys = keys;
@@ -240,7 +240,7 @@ final class ExecSession {
                 .put("OpenStderr", streams.errors())
                 .put("OpenStdout", streams.output())
                 .put("CanRemove", !runs() && exitCode.isPresent())
-                .put("ContainerID", place.containerId())
+                .put("ContainerID", containerId)
                 .put("DetachKeys", "")
                 .put("Pid", pid);
     }

@@ -9,7 +9,9 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ExecStarted;
+import dev.muster.api.Task;
 import dev.muster.http.Access;
+import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.HttpServer;
 import dev.muster.http.Router;
@@ -18,6 +20,7 @@ import dev.muster.rpc.LocalConversation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,6 +36,23 @@ import org.junit.jupiter.api.io.TempDir;
 class ExecRoutesTest {
     private record Command(ExecOrder order, Conversation<ExecOutput, ExecInput> user) {}
 
+    private record Box(String containerId, Task task, BlockingQueue<Command> commands) implements ContainerLocation {
+        @Override
+        public void requireRunning() {}
+
+        @Override
+        public void serve(Exchange exchange, String path, Optional<String> action) {
+            throw new UnsupportedOperationException(path);
+        }
+
+        @Override
+        public Conversation<ExecInput, ExecOutput> exec(ExecOrder order) {
+            var both = LocalConversation.<ExecInput, ExecOutput>open();
+            commands.add(new Command(order, both.answering()));
+            return both.asking();
+        }
+    }
+
     @TempDir
     Path directory;
 
@@ -44,21 +64,11 @@ class ExecRoutesTest {
     void serve() {
         var router = new Router(Access.ROOT);
         new ExecRoutes(
-                        new ExecRoutes.Way() {
-                            @Override
-                            public ExecRoutes.Place find(String reference) {
-                                if (!reference.equals("box")) {
-                                    throw new HttpFailure(404, "No such container: " + reference);
-                                }
-                                return new ExecRoutes.Place("c1", "t1");
+                        reference -> {
+                            if (!reference.equals("box") && !reference.equals("t1")) {
+                                throw new HttpFailure(404, "No such container: " + reference);
                             }
-
-                            @Override
-                            public Conversation<ExecInput, ExecOutput> open(ExecOrder order) {
-                                var both = LocalConversation.<ExecInput, ExecOutput>open();
-                                commands.add(new Command(order, both.answering()));
-                                return both.asking();
-                            }
+                            return new Box("c1", Task.newBuilder().setId("t1").build(), commands);
                         },
                         new Random(1))
                 .addTo(router);
