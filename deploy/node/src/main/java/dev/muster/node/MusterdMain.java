@@ -37,8 +37,7 @@ public final class MusterdMain {
 
     static {
         // Must be set before the first logger exists. Not in a method of ShutdownLogManager: its superclass would read
-        // the
-        // property first.
+        // the property first.
         System.setProperty("java.util.logging.manager", ShutdownLogManager.class.getName());
         LOG = System.getLogger(MusterdMain.class.getName());
     }

@@ -2,9 +2,7 @@ package dev.muster.node.api;
 
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NodeCalls;
-import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeRole;
-import dev.muster.api.VersionRequest;
 import dev.muster.docker.cluster.ClusterRoutes;
 import dev.muster.docker.cluster.DockerMembership;
 import dev.muster.docker.cluster.EventRoutes;
@@ -30,7 +28,6 @@ import dev.muster.manager.gate.ControlRoutes;
 import dev.muster.manager.gate.Gate;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
-import dev.muster.node.member.Member;
 import dev.muster.node.metrics.CountedAccess;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.rpc.RpcCode;
@@ -58,44 +55,32 @@ final class ApiRoutes {
                 .unary(NodeCalls.join(), node::join)
                 .unary(NodeCalls.leave(), node::leave)
                 .unary(NodeCalls.unlock(), node::unlock)
-                .serverStreaming(NodeCalls.backup(), (_, request, responses) -> node.backup(request, responses))
+                .serverStreaming(NodeCalls.backup(), (_, _, responses) -> node.backup(responses))
                 .unary(NodeCalls.restore(), node::restore)
                 .clientStreaming(NodeCalls.restoreUpload(), node::restoreUpload)
-                .unary(NodeCalls.nodeInfo(), node::nodeInfo)
-                .unary(NodeCalls.version(), node::version);
-        var networks = networks(host.worker().containers());
-        new ClusterRoutes(part::control, networks, host.sources().clock()).addTo(router);
-        new EventRoutes(part.events(), host.sources().clock()).addTo(router);
+                .unary(NodeCalls.nodeInfo(), _ -> node.nodeInfo())
+                .unary(NodeCalls.version(), _ -> LocalStatus.version(host));
+        var worker = host.worker();
+        var clock = host.sources().clock();
+        var networks = networks(worker.containers());
+        new ClusterRoutes(part::control, networks, clock).addTo(router);
+        new EventRoutes(part.events(), clock).addTo(router);
         new DockerMembership(node::init, node::join, node::leave, node::unlock).addTo(router);
         var containers = new DockerContainers(
-                host.worker().containers(),
-                host.worker()::exec,
-                new ContainerApi(host.worker().containers(), host.options().dataDir),
-                () -> part.member().flatMap(Member::manager).map(ManagerNode::control),
-                () -> part.member().map(member -> member.identity().nodeId()).orElse(""),
+                worker.containers(),
+                worker::exec,
+                new ContainerApi(worker.containers(), host.options().dataDir),
+                () -> part.manager().map(ManagerNode::control),
+                () -> part.nodeId().orElse(""),
                 host.sources().secureRandom());
         containers.addTo(router);
         new ControlRoutes(part::control, networks, containers::execHere).addTo(router);
-        new DockerDiskUse(host.worker()::diskUse).addTo(router);
-        new DockerVolumes(
-                        host.worker().volumes(),
-                        host.sources().clock(),
-                        host.sources().random().split())
-                .addTo(router);
-        new DockerImages(
-                        host.worker().userImages(),
-                        () -> imagesOfServices(part),
-                        host.sources().clock(),
-                        host.worker().events())
-                .addTo(router);
-        new DockerTransfers(host.worker().userImages(), host.worker().events()).addTo(router);
+        new DockerDiskUse(worker::diskUse).addTo(router);
+        new DockerVolumes(worker.volumes(), clock, host.sources().random().split()).addTo(router);
+        new DockerImages(worker.userImages(), () -> imagesOfServices(part), clock, worker.events()).addTo(router);
+        new DockerTransfers(worker.userImages(), worker.events()).addTo(router);
         new DockerRegistries(host.images()::find, host.images()::login).addTo(router);
-        new DockerSystem(
-                        () -> node.nodeInfo(NodeInfoRequest.getDefaultInstance()),
-                        () -> node.version(VersionRequest.getDefaultInstance()),
-                        () -> cluster(part),
-                        host.sources().clock())
-                .addTo(router);
+        new DockerSystem(node::nodeInfo, () -> LocalStatus.version(host), () -> cluster(part), clock).addTo(router);
         return router;
     }
 
@@ -116,17 +101,14 @@ final class ApiRoutes {
         return new Gate(
                 callers,
                 new CallAudit(
-                        () -> part.member()
-                                .flatMap(Member::manager)
-                                .map(manager -> manager.control().audit()),
+                        () -> part.manager().map(manager -> manager.control().audit()),
                         host.facts().hostname(),
                         host.sources().clock(),
                         write -> Thread.ofVirtual().name("audit").start(write)));
     }
 
     private static Optional<Set<String>> imagesOfServices(ClusterPart part) {
-        return part.member()
-                .flatMap(Member::manager)
+        return part.manager()
                 .map(manager -> manager.states().current().services().values().stream()
                         .map(service ->
                                 service.getSpec().getTask().getContainer().getImage())
@@ -144,7 +126,7 @@ final class ApiRoutes {
     }
 
     private static Optional<ClusterSummary> cluster(ClusterPart part) {
-        return part.member().flatMap(Member::manager).flatMap(manager -> {
+        return part.manager().flatMap(manager -> {
             var state = manager.states().current();
             return state.cluster()
                     .map(cluster -> new ClusterSummary(

@@ -5,7 +5,6 @@ import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
-import dev.muster.node.member.Member;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -44,11 +43,7 @@ final class ManagerComponent implements AutoCloseable {
 
     /** Does nothing before {@link #start}. */
     ManagerComponent(String name, Host host, ClusterPart part, Life life) {
-        this(
-                name,
-                host.sources().nanoTime(),
-                () -> part.member().flatMap(Member::manager).map(ManagerNode::states),
-                life);
+        this(name, host.sources().nanoTime(), () -> part.manager().map(ManagerNode::states), life);
     }
 
     /** @param manager the states of this node's manager; empty while it is not a manager */

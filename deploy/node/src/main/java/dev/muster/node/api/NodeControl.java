@@ -1,6 +1,5 @@
 package dev.muster.node.api;
 
-import dev.muster.api.BackupRequest;
 import dev.muster.api.BackupResponse;
 import dev.muster.api.InitRequest;
 import dev.muster.api.InitResponse;
@@ -9,7 +8,6 @@ import dev.muster.api.JoinResponse;
 import dev.muster.api.LeaveRequest;
 import dev.muster.api.LeaveResponse;
 import dev.muster.api.LocalNodeState;
-import dev.muster.api.NodeInfoRequest;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.NodeRole;
 import dev.muster.api.RestoreRequest;
@@ -17,8 +15,6 @@ import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UnlockResponse;
-import dev.muster.api.VersionRequest;
-import dev.muster.api.VersionResponse;
 import dev.muster.manager.ManagerLocked;
 import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.control.request.ControlFailure;
@@ -144,8 +140,7 @@ final class NodeControl {
                 throw ControlFailure.unavailable(SwarmMessages.LEAVE_LOCKED);
             }
             if (part.isManager() && !request.getForce()) {
-                throw ControlFailure.unavailable(
-                        LeaveWarning.of(part.member().flatMap(Member::manager).map(ManagerNode::states)));
+                throw ControlFailure.unavailable(LeaveWarning.of(part.manager().map(ManagerNode::states)));
             }
             part.leave();
             return LeaveResponse.getDefaultInstance();
@@ -178,13 +173,10 @@ final class NodeControl {
      *
      * @throws IOException when the caller has disconnected
      */
-    void backup(BackupRequest request, Responses<BackupResponse> responses) throws IOException {
+    void backup(Responses<BackupResponse> responses) throws IOException {
         part.control();
         ClusterBackups.send(
-                part.member()
-                        .flatMap(Member::manager)
-                        .orElseThrow(() -> ControlFailure.unavailable(SwarmMessages.PREPARING)),
-                responses);
+                part.manager().orElseThrow(() -> ControlFailure.unavailable(SwarmMessages.PREPARING)), responses);
     }
 
     RestoreResponse restore(RestoreRequest request) {
@@ -219,15 +211,11 @@ final class NodeControl {
         }
     }
 
-    NodeInfoResponse nodeInfo(NodeInfoRequest request) {
+    NodeInfoResponse nodeInfo() {
         var status = LocalStatus.of(host, part);
         String missing = remote.get();
         return missing.isEmpty()
                 ? status
                 : status.toBuilder().addWarnings(missing).build();
-    }
-
-    VersionResponse version(VersionRequest request) {
-        return LocalStatus.version(host);
     }
 }

@@ -40,7 +40,8 @@ public final class RemoteApi implements AutoCloseable {
         this.metrics = metrics;
         this.host = host;
         this.part = part;
-        this.address = Optional.ofNullable(host.options().dockerAddress).map(RemoteApi::address);
+        this.address = Optional.ofNullable(host.options().dockerAddress)
+                .map(given -> HostPort.parse(given, DOCKERS_PORT).resolve("--docker-addr " + given));
         this.own = OwnAuthorityListener.of(host, part, metrics);
         this.pulse = new ManagerComponent("remote-api", host, part, new ManagerComponent.Life() {
             @Override
@@ -54,16 +55,6 @@ public final class RemoteApi implements AutoCloseable {
                 listener = Optional.empty();
             }
         });
-    }
-
-    private static InetSocketAddress address(String given) {
-        HostPort parsed = HostPort.parse(given, DOCKERS_PORT);
-        InetSocketAddress address =
-                new InetSocketAddress(parsed.host().isEmpty() ? "0.0.0.0" : parsed.host(), parsed.port());
-        if (address.isUnresolved()) {
-            throw new IllegalArgumentException("--docker-addr " + given + ": there is no host " + parsed.host());
-        }
-        return address;
     }
 
     public void start() {

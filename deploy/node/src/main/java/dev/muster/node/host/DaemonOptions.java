@@ -280,10 +280,6 @@ public final class DaemonOptions {
                 : HostPort.parse(metricsAddress, METRICS_PORT).port();
     }
 
-    Optional<Path> containerdSocket() {
-        return Optional.ofNullable(containerd);
-    }
-
     Set<OverlayConfig.Permission> overlayPermissions() {
         var given = EnumSet.noneOf(OverlayConfig.Permission.class);
         if (openFirewall) {

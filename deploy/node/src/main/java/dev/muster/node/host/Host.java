@@ -80,7 +80,7 @@ public final class Host implements AutoCloseable {
         return new WorkerConfig(
                 options.dataDir.toAbsolutePath(),
                 options.runDir.toAbsolutePath(),
-                options.containerdSocket(),
+                Optional.ofNullable(options.containerd),
                 Optional.ofNullable(options.ociRuntime),
                 Optional.of(options.cgroupParent),
                 options.registries.settings(),

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The addresses of this host by interface, and the choice of the address to advertise. Immutable. */
 public record HostAddresses(SortedMap<String, List<String>> byInterface) {
@@ -135,16 +136,8 @@ public record HostAddresses(SortedMap<String, List<String>> byInterface) {
                 .collect(Collectors.joining(" and "));
     }
 
-    static boolean isIpv4(String text) {
-        String[] parts = text.split("\\.", -1);
-        if (parts.length != 4) {
-            return false;
-        }
-        for (String part : parts) {
-            if (!part.matches("\\d{1,3}") || Integer.parseInt(part) > 255) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean isIpv4(String text) {
+        return text.matches("\\d{1,3}(\\.\\d{1,3}){3}")
+                && Stream.of(text.split("\\.", -1)).allMatch(part -> Integer.parseInt(part) <= 255);
     }
 }

@@ -26,20 +26,13 @@ public record HostFacts(
                     Files.readString(Path.of("/proc/sys/kernel/hostname")).strip(),
                     Files.readString(Path.of("/proc/sys/kernel/osrelease")).strip(),
                     prettyName().orElse("Linux"),
-                    architectureOf(System.getProperty("os.arch")),
+                    System.getProperty("os.arch").replace("amd64", "x86_64"),
                     Runtime.getRuntime().availableProcessors(),
                     memory(),
                     Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers")) ? "2" : "1");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read facts of this host: " + e.getMessage(), e);
         }
-    }
-
-    private static String architectureOf(String jvmName) {
-        return switch (jvmName) {
-            case "amd64" -> "x86_64";
-            default -> jvmName;
-        };
     }
 
     private static Optional<String> prettyName() throws IOException {

@@ -1,5 +1,7 @@
 package dev.muster.node.host;
 
+import java.net.InetSocketAddress;
+
 /** An address and a port as users write them. */
 public record HostPort(String host, int port) {
     public HostPort {
@@ -24,6 +26,20 @@ public record HostPort(String host, int port) {
             throw new IllegalArgumentException("'" + text + "' is not HOST:PORT");
         }
         return new HostPort(text.substring(0, colon), Integer.parseInt(port));
+    }
+
+    /**
+     * The address to listen on; all addresses if no host is given.
+     *
+     * @param option the option and its value, for the message
+     * @throws IllegalArgumentException if the host is unknown
+     */
+    public InetSocketAddress resolve(String option) {
+        var address = new InetSocketAddress(host.isEmpty() ? "0.0.0.0" : host, port);
+        if (address.isUnresolved()) {
+            throw new IllegalArgumentException(option + ": there is no host " + host);
+        }
+        return address;
     }
 
     @Override

@@ -59,8 +59,7 @@ public final class ClusterPart implements AutoCloseable {
         this.status = new MemberStatus(files.exist(), RESUME_BOUND);
         this.members = new MemberFactory(host, files);
         this.events = new EventFeed(
-                () -> member().flatMap(Member::manager).map(ManagerNode::states),
-                host.sources().clock());
+                () -> manager().map(ManagerNode::states), host.sources().clock());
     }
 
     /** Events of cluster objects, as this node's manager sees them. */
@@ -241,6 +240,15 @@ public final class ClusterPart implements AutoCloseable {
 
     public Optional<Member> member() {
         return Optional.ofNullable(member);
+    }
+
+    /** Empty while this node is not a manager. */
+    public Optional<ManagerNode> manager() {
+        return member().flatMap(Member::manager);
+    }
+
+    public Optional<String> nodeId() {
+        return member().map(current -> current.identity().nodeId());
     }
 
     /**

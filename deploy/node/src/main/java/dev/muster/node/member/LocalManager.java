@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -138,8 +139,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         // A crash during an earlier attempt may have left a log that no identity belongs to.
         erase(host);
         try {
-            Life life = new Life();
-            live(manager(life).found(cluster), life);
+            start(factory -> factory.found(cluster));
         } catch (RuntimeException e) {
             erase(host);
             throw e;
@@ -193,9 +193,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
      */
     void resume(ManagerKeys keys, Duration timeout) {
         held = keys;
-        Life life = new Life();
-        ManagerNode resumed = manager(life).resume(keys);
-        live(resumed, life);
+        ManagerNode resumed = start(factory -> factory.resume(keys));
         try {
             if (!resumed.awaitCluster(timeout)) {
                 LOG.log(
@@ -245,8 +243,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
             throw new IllegalStateException("this node cannot be a manager: " + address);
         }
         erase();
-        Life life = new Life();
-        live(manager(life).join(managers, timeout), life);
+        start(factory -> factory.join(managers, timeout));
     }
 
     private ManagerKeys opened() {
@@ -261,23 +258,21 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         erase(host);
     }
 
-    /** One run of a manager, from its start to its end. */
-    private static final class Life {
-        private final AtomicBoolean over = new AtomicBoolean();
-    }
-
-    /** Makes the started manager the current one, or closes it if it has already failed. */
-    private void live(ManagerNode started, Life life) {
+    /** Starts a manager and makes it the current one, or closes it if it has already failed. */
+    private ManagerNode start(Function<ManagerFactory, ManagerNode> how) {
+        var hasFailed = new AtomicBoolean();
+        ManagerNode started = how.apply(factory(hasFailed));
         held = started.keys();
         node = started;
-        if (life.over.get()) {
+        if (hasFailed.get()) {
             close();
         } else {
             failure = "";
         }
+        return started;
     }
 
-    private ManagerFactory manager(Life life) {
+    private ManagerFactory factory(AtomicBoolean hasFailed) {
         return new ManagerFactory(
                 config,
                 tls,
@@ -286,7 +281,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                         host.images(),
                         cause -> {
                             // A failed manager may report further failures. They must not stop the next manager.
-                            if (life.over.compareAndSet(false, true)) {
+                            if (hasFailed.compareAndSet(false, true)) {
                                 failed(cause);
                             }
                         },

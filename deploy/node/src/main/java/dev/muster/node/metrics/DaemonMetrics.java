@@ -25,9 +25,8 @@ record DaemonMetrics(Host host, ClusterPart part) {
                 .add(1, build.version(), build.commit(), System.getProperty("java.version"));
         to.gauge("muster_agent_connected", "1 while this node has a session with a manager")
                 .add(host.worker().connected() ? 1 : 0);
-        var member = part.member();
-        member.map(Member::identity).ifPresent(identity -> addIdentity(identity, to));
-        Optional<ManagerNode> manager = member.flatMap(Member::manager);
+        part.member().map(Member::identity).ifPresent(identity -> addIdentity(identity, to));
+        Optional<ManagerNode> manager = part.manager();
         to.gauge("swarm_node_manager", "Whether this node is a manager or not").add(manager.isPresent() ? 1 : 0);
         manager.ifPresentOrElse(node -> node.metrics().add(to), () -> SwarmMetrics.add(Optional.empty(), to));
         addEngine(to);
@@ -73,7 +72,7 @@ record DaemonMetrics(Host host, ClusterPart part) {
                         facts.operatingSystem(),
                         "linux",
                         "",
-                        part.member().map(member -> member.identity().nodeId()).orElse(""));
+                        part.nodeId().orElse(""));
         to.gauge("engine_daemon_engine_cpus_cpus", "The number of cpus that the host system of the engine has")
                 .add(facts.cpus());
         to.gauge("engine_daemon_engine_memory_bytes", "The number of bytes of memory that the host system has")

@@ -10,7 +10,6 @@ import dev.muster.manager.metrics.ScrapeTargets;
 import dev.muster.metrics.Families;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
-import dev.muster.node.member.Member;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.worker.metrics.ContainerMetrics;
@@ -70,8 +69,7 @@ public final class MetricsRoutes {
 
     /** Swarm users join node names to host metrics with this metric. */
     private void addNames(Host host, Families to) {
-        part.member()
-                .map(member -> member.identity().nodeId())
+        part.nodeId()
                 .ifPresent(node -> to.gauge(
                                 "node_meta",
                                 "The id and name of this host's node",
@@ -95,8 +93,7 @@ public final class MetricsRoutes {
 
     /** The scrape targets that this manager knows, whether or not there is a leader. */
     private void targets(Exchange exchange) throws IOException {
-        var state = part.member()
-                .flatMap(Member::manager)
+        var state = part.manager()
                 .map(ManagerNode::states)
                 .orElseThrow(() -> new HttpFailure(503, "this node is not a manager: only managers know the nodes"))
                 .current();

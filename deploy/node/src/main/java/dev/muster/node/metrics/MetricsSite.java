@@ -24,21 +24,12 @@ public final class MetricsSite implements AutoCloseable {
      * @throws IllegalArgumentException if the given address is invalid, or the token file contains no token
      */
     public MetricsSite(DaemonOptions options, MetricsRoutes pages) {
-        this.address = options.metricsPort() == 0 ? Optional.empty() : Optional.of(address(options));
+        this.address = Optional.of(options.metricsAddress)
+                .filter(_ -> options.metricsPort() != 0)
+                .map(given -> HostPort.parse(given, DaemonOptions.METRICS_PORT).resolve("--metrics-addr " + given));
         var router = new Router(TokenAccess.of(Optional.ofNullable(options.metricsTokenFile)));
         pages.addTo(router);
         this.http = address.map(_ -> new HttpServer(router));
-    }
-
-    private static InetSocketAddress address(DaemonOptions options) {
-        var host = HostPort.parse(options.metricsAddress, DaemonOptions.METRICS_PORT)
-                .host();
-        var address = new InetSocketAddress(host.isEmpty() ? "0.0.0.0" : host, options.metricsPort());
-        if (address.isUnresolved()) {
-            throw new IllegalArgumentException(
-                    "--metrics-addr " + options.metricsAddress + ": there is no host " + host);
-        }
-        return address;
     }
 
     public void start() {
