@@ -113,8 +113,8 @@ public final class MusterdMain {
      * Containers keep running, unless the host shuts down or the package is removed: then they are stopped gracefully.
      */
     private static void stop(LocalApi api, ClusterPart part, Host host, Path stopContainers) {
-        boolean forGood = Files.exists(stopContainers);
-        boolean down = forGood || Systemd.hostGoesDown();
+        boolean permanently = Files.exists(stopContainers);
+        boolean down = permanently || Systemd.hostGoesDown();
         LOG.log(System.Logger.Level.INFO, down ? "stopping with all containers" : "stopping; containers keep running");
         api.close();
         try {
@@ -129,7 +129,7 @@ public final class MusterdMain {
             host.worker().stopContainers();
         }
         host.close();
-        if (forGood) {
+        if (permanently) {
             host.worker().clearHost();
         }
     }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public record ClusterRoutes(Supplier<Control> control, NodeNetworks networksHere, InstantSource clock) {
 
     public void addTo(Router router) {
-        var routes = new DockerRoutes(new DockerRouter(router), control);
+        var routes = new ManagerRoutes(new DockerRouter(router), control);
         ServiceRoutes.add(routes);
         LogRoutes.add(routes);
         new NetworkRoutes(networksHere, clock).addTo(routes);

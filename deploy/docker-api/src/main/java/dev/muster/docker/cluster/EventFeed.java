@@ -26,7 +26,7 @@ public final class EventFeed implements AutoCloseable {
      * The number of events kept for clients that are slow or ask for the past. Enough for the deployment of a large
      * stack, in about 2 MB.
      */
-    private static final int KEPT = 4096;
+    private static final int MAX_EVENTS = 4096;
 
     /**
      * The number of changes that can wait to be compared. Each gets its own events, even if its object is short-lived.
@@ -34,13 +34,13 @@ public final class EventFeed implements AutoCloseable {
     private static final int MAX_STEPS = 256;
 
     /** How often the feed checks whether this node has become a manager or is no longer one. */
-    private static final Duration PULSE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final Supplier<Optional<ClusterStates>> states;
     private final InstantSource clock;
 
     /** The empty source that the feed follows while this node is not a manager. */
-    private final ClusterStates nothing = new ClusterStates();
+    private final ClusterStates noStates = new ClusterStates();
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -52,8 +52,8 @@ public final class EventFeed implements AutoCloseable {
     /** All events after this time are still kept. */
     private Instant beginning = Instant.MAX;
 
-    private ClusterStates.Subscription updates = nothing.subscribe();
-    private ClusterStates followed = nothing;
+    private ClusterStates.Subscription updates = noStates.subscribe();
+    private ClusterStates followed = noStates;
     private boolean closed;
 
     /**
@@ -74,7 +74,7 @@ public final class EventFeed implements AutoCloseable {
             while (follow(source())) {
                 var current = updates;
                 while (source().equals(followed) && !closed()) {
-                    var update = current.await(PULSE);
+                    var update = current.await(POLL_INTERVAL);
                     if (update.isPresent()) {
                         var change = update.get();
                         add(ClusterEvents.between(change.before(), change.after(), change.touched(), clock.instant()));
@@ -87,7 +87,7 @@ public final class EventFeed implements AutoCloseable {
     }
 
     private ClusterStates source() {
-        return states.get().orElse(nothing);
+        return states.get().orElse(noStates);
     }
 
     private boolean closed() {
@@ -128,7 +128,7 @@ public final class EventFeed implements AutoCloseable {
             for (Event event : more) {
                 events.addLast(event);
                 count++;
-                if (events.size() > KEPT) {
+                if (events.size() > MAX_EVENTS) {
                     beginning = events.removeFirst().time();
                 }
             }
@@ -143,7 +143,7 @@ public final class EventFeed implements AutoCloseable {
         ClusterStates source = source();
         lock.lockInterruptibly();
         try {
-            long nanos = PULSE.toNanos();
+            long nanos = POLL_INTERVAL.toNanos();
             while (!followed.equals(source) && !closed && nanos > 0) {
                 // Wakes the feed's thread, which then notices that there is another manager to follow.
                 updates.close();
@@ -167,12 +167,12 @@ public final class EventFeed implements AutoCloseable {
     /**
      * Whether a derived event is also among the kept ones. A kept update has more attributes, but is the same event.
      */
-    private boolean kept(Event told) {
-        return told.time().equals(beginning)
+    private boolean kept(Event derived) {
+        return derived.time().equals(beginning)
                 && events.stream()
-                        .anyMatch(event -> event.id().equals(told.id())
-                                && event.action().equals(told.action())
-                                && event.time().equals(told.time()));
+                        .anyMatch(event -> event.id().equals(derived.id())
+                                && event.action().equals(derived.action())
+                                && event.time().equals(derived.time()));
     }
 
     /** One client's position among the events. Used by one thread. */
@@ -188,9 +188,9 @@ public final class EventFeed implements AutoCloseable {
         /** The events since the last call. If there are none, waits for one until the timeout. */
         List<Event> await(Duration timeout) throws InterruptedException {
             if (!past.isEmpty()) {
-                var told = past;
+                var earlier = past;
                 past = List.of();
-                return told;
+                return earlier;
             }
             lock.lockInterruptibly();
             try {

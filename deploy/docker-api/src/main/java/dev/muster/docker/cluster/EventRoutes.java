@@ -29,10 +29,10 @@ public record EventRoutes(EventFeed feed, InstantSource clock) {
     private static final Set<String> OTHERS = Set.of("type", "event", "scope", "label");
 
     /** Later than any time that a client can give. */
-    private static final Instant FAR = Instant.ofEpochSecond(100_000_000_000L);
+    private static final Instant NO_END = Instant.ofEpochSecond(100_000_000_000L);
 
     /** A stream ends at most this long after the {@code until} time that its client gave. */
-    private static final Duration PULSE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     public void addTo(Router router) {
         router.add(
@@ -51,7 +51,7 @@ public record EventRoutes(EventFeed feed, InstantSource clock) {
             }
         }
         var since = request.time("since");
-        var until = request.time("until").orElse(FAR);
+        var until = request.time("until").orElse(NO_END);
         if (since.isPresent() && until.isBefore(since.get())) {
             throw new HttpFailure(
                     400,
@@ -63,7 +63,7 @@ public record EventRoutes(EventFeed feed, InstantSource clock) {
             Duration left;
             do {
                 left = Duration.between(clock.instant(), until);
-                write(out, listener.await(left.compareTo(PULSE) < 0 ? left : PULSE), filters, until);
+                write(out, listener.await(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL), filters, until);
             } while (left.isPositive());
         } catch (InterruptedException e) {
             // The client has gone, or the server stops.

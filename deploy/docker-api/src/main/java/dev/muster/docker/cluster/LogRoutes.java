@@ -16,7 +16,7 @@ import java.io.IOException;
 final class LogRoutes {
     private LogRoutes() {}
 
-    static void add(DockerRoutes routes) {
+    static void add(ManagerRoutes routes) {
         routes.stream("/services/{id}/logs", ControlCalls.serviceLogs().rule(), (calls, request) -> {
             var service = calls.call(
                             ControlCalls.getService(),
@@ -44,12 +44,12 @@ final class LogRoutes {
 
     private static void send(Calls calls, DockerRequest request, LogSelector.Builder selector, boolean tty)
             throws IOException {
-        var asked = ServiceLogsRequest.newBuilder()
+        var message = ServiceLogsRequest.newBuilder()
                 .setSelector(selector)
                 .setOptions(options(request))
                 .build();
         var out = new LogStreamWriter(request, tty);
-        calls.logs(asked, out::write);
+        calls.logs(message, out::write);
         out.end();
     }
 

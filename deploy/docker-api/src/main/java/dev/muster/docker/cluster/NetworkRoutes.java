@@ -30,7 +30,7 @@ import java.util.List;
 /** Overlay networks. */
 record NetworkRoutes(NodeNetworks here, InstantSource clock) {
 
-    void addTo(DockerRoutes routes) {
+    void addTo(ManagerRoutes routes) {
         routes.get(
                 "/networks",
                 ControlCalls.listNetworks().rule(),
@@ -54,7 +54,7 @@ record NetworkRoutes(NodeNetworks here, InstantSource clock) {
                         ControlCalls.createNetwork().rule().objectIn(Rule.Place.BODY, "Name"),
                         201,
                         NetworkRoutes::create);
-        routes.silent(
+        routes.withoutBody(
                 "DELETE",
                 "/networks/{id}",
                 ControlCalls.removeNetwork().rule(),
@@ -166,7 +166,7 @@ record NetworkRoutes(NodeNetworks here, InstantSource clock) {
                         .build());
         List<String> removed = new ArrayList<>();
         for (var network : unused.getNetworksList()) {
-            if (takes(pruning, network) && removed(calls, network)) {
+            if (matches(pruning, network) && removed(calls, network)) {
                 removed.add(network.getSpec().getAnnotations().getName());
             }
         }
@@ -174,9 +174,9 @@ record NetworkRoutes(NodeNetworks here, InstantSource clock) {
     }
 
     /** Whether to prune the network. The ingress network is never pruned. */
-    private static boolean takes(Pruning pruning, Network network) {
+    private static boolean matches(Pruning pruning, Network network) {
         return !network.getSpec().getIngress()
-                && pruning.takes(
+                && pruning.matches(
                         network.getSpec().getAnnotations().getLabelsMap(),
                         Timestamps.instant(network.getMeta().getCreatedAt()));
     }

@@ -18,21 +18,21 @@ import dev.muster.rpc.Rule;
 final class PayloadRoutes {
     private PayloadRoutes() {}
 
-    static void add(DockerRoutes routes) {
+    static void add(ManagerRoutes routes) {
         secrets(routes);
         configs(routes);
     }
 
-    private static void secrets(DockerRoutes routes) {
+    private static void secrets(ManagerRoutes routes) {
         routes.list("/secrets", ControlCalls.listSecrets().rule(), (calls, request) -> {
-            var asked = ListSecretsRequest.newBuilder().addAllFilters(request.filters());
-            return calls.call(ControlCalls.listSecrets(), asked.build()).getSecretsList().stream()
+            var message = ListSecretsRequest.newBuilder().addAllFilters(request.filters());
+            return calls.call(ControlCalls.listSecrets(), message.build()).getSecretsList().stream()
                     .map(ObjectJson::secret);
         });
         routes.get("/secrets/{id}", ControlCalls.getSecret().rule(), (calls, request) -> {
-            var asked = GetSecretRequest.newBuilder().setId(request.id());
-            return ObjectJson.secret(
-                            calls.call(ControlCalls.getSecret(), asked.build()).getSecret())
+            var message = GetSecretRequest.newBuilder().setId(request.id());
+            return ObjectJson.secret(calls.call(ControlCalls.getSecret(), message.build())
+                            .getSecret())
                     .node();
         });
         routes.post(
@@ -40,12 +40,12 @@ final class PayloadRoutes {
                 ControlCalls.createSecret().rule().objectIn(Rule.Place.BODY, "Name"),
                 201,
                 (calls, request) -> {
-                    var asked = CreateSecretRequest.newBuilder().setSpec(request.body(ClusterForms.SECRET));
-                    var secret = calls.call(ControlCalls.createSecret(), asked.build())
+                    var message = CreateSecretRequest.newBuilder().setSpec(request.body(ClusterForms.SECRET));
+                    var secret = calls.call(ControlCalls.createSecret(), message.build())
                             .getSecret();
                     return Json.object().put("ID", secret.getId()).node();
                 });
-        routes.silent(
+        routes.withoutBody(
                 "POST",
                 "/secrets/{id}/update",
                 ControlCalls.updateSecret().rule(),
@@ -57,7 +57,7 @@ final class PayloadRoutes {
                                 .setVersion(request.version("secret"))
                                 .setSpec(request.body(ClusterForms.SECRET))
                                 .build()));
-        routes.silent(
+        routes.withoutBody(
                 "DELETE",
                 "/secrets/{id}",
                 ControlCalls.removeSecret().rule(),
@@ -67,16 +67,16 @@ final class PayloadRoutes {
                         RemoveSecretRequest.newBuilder().setId(request.id()).build()));
     }
 
-    private static void configs(DockerRoutes routes) {
+    private static void configs(ManagerRoutes routes) {
         routes.list("/configs", ControlCalls.listConfigs().rule(), (calls, request) -> {
-            var asked = ListConfigsRequest.newBuilder().addAllFilters(request.filters());
-            return calls.call(ControlCalls.listConfigs(), asked.build()).getConfigsList().stream()
+            var message = ListConfigsRequest.newBuilder().addAllFilters(request.filters());
+            return calls.call(ControlCalls.listConfigs(), message.build()).getConfigsList().stream()
                     .map(ObjectJson::config);
         });
         routes.get("/configs/{id}", ControlCalls.getConfig().rule(), (calls, request) -> {
-            var asked = GetConfigRequest.newBuilder().setId(request.id());
-            return ObjectJson.config(
-                            calls.call(ControlCalls.getConfig(), asked.build()).getConfig())
+            var message = GetConfigRequest.newBuilder().setId(request.id());
+            return ObjectJson.config(calls.call(ControlCalls.getConfig(), message.build())
+                            .getConfig())
                     .node();
         });
         routes.post(
@@ -84,12 +84,12 @@ final class PayloadRoutes {
                 ControlCalls.createConfig().rule().objectIn(Rule.Place.BODY, "Name"),
                 201,
                 (calls, request) -> {
-                    var asked = CreateConfigRequest.newBuilder().setSpec(request.body(ClusterForms.CONFIG));
-                    var config = calls.call(ControlCalls.createConfig(), asked.build())
+                    var message = CreateConfigRequest.newBuilder().setSpec(request.body(ClusterForms.CONFIG));
+                    var config = calls.call(ControlCalls.createConfig(), message.build())
                             .getConfig();
                     return Json.object().put("ID", config.getId()).node();
                 });
-        routes.silent(
+        routes.withoutBody(
                 "POST",
                 "/configs/{id}/update",
                 ControlCalls.updateConfig().rule(),
@@ -101,7 +101,7 @@ final class PayloadRoutes {
                                 .setVersion(request.version("config"))
                                 .setSpec(request.body(ClusterForms.CONFIG))
                                 .build()));
-        routes.silent(
+        routes.withoutBody(
                 "DELETE",
                 "/configs/{id}",
                 ControlCalls.removeConfig().rule(),

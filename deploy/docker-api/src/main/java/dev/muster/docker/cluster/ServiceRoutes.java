@@ -33,7 +33,7 @@ final class ServiceRoutes {
 
     private ServiceRoutes() {}
 
-    static void add(DockerRoutes routes) {
+    static void add(ManagerRoutes routes) {
         routes.list("/services", ControlCalls.listServices().rule(), ServiceRoutes::list);
         routes.get("/services/{id}", ControlCalls.getService().rule(), (calls, request) -> {
             var service = calls.call(
@@ -50,7 +50,7 @@ final class ServiceRoutes {
                 201,
                 ServiceRoutes::create);
         routes.post("/services/{id}/update", ControlCalls.updateService().rule(), 200, ServiceRoutes::update);
-        routes.silent(
+        routes.withoutBody(
                 "DELETE",
                 "/services/{id}",
                 ControlCalls.removeService().rule(),
@@ -94,21 +94,21 @@ final class ServiceRoutes {
     }
 
     private static JsonNode update(Calls calls, DockerRequest request) {
-        var asked = UpdateServiceRequest.newBuilder()
+        var message = UpdateServiceRequest.newBuilder()
                 .setId(request.id())
                 .setVersion(request.version("service"))
                 .setRegistryAuth(request.registryAuth())
                 .setRegistryAuthFrom(authFrom(request.query("registryAuthFrom")));
         switch (request.query("rollback")) {
             case "", "none" ->
-                asked.setSpec(withAddresses(calls, request.id(), spec(request)))
+                message.setSpec(withAddresses(calls, request.id(), spec(request)))
                         .setResolveImage(request.isOlderThan(CLIENTS_RESOLVE));
-            case "previous" -> asked.setRollback(true);
+            case "previous" -> message.setRollback(true);
             case String unknown -> throw new HttpFailure(500, "unrecognized rollback option " + unknown);
         }
         return warnings(
                 Json.object(),
-                calls.call(ControlCalls.updateService(), asked.build()).getWarningsList());
+                calls.call(ControlCalls.updateService(), message.build()).getWarningsList());
     }
 
     private static ServiceSpec withAddresses(Calls calls, String service, ServiceSpec sent) {

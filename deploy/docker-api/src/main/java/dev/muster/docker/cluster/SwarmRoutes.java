@@ -15,7 +15,7 @@ import dev.muster.rpc.UserRole;
 final class SwarmRoutes {
     private SwarmRoutes() {}
 
-    static void add(DockerRoutes routes) {
+    static void add(ManagerRoutes routes) {
         // It has the join tokens.
         routes.get(
                 "/swarm",
@@ -23,7 +23,7 @@ final class SwarmRoutes {
                 (calls, request) -> ObjectJson.swarm(
                                 calls.call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance()))
                         .node());
-        routes.silent(
+        routes.withoutBody(
                 "POST",
                 "/swarm/update",
                 ControlCalls.updateCluster().rule().named("UpdateSwarm"),
@@ -44,19 +44,19 @@ final class SwarmRoutes {
         nodes(routes);
     }
 
-    private static void nodes(DockerRoutes routes) {
+    private static void nodes(ManagerRoutes routes) {
         routes.list("/nodes", ControlCalls.listNodes().rule(), (calls, request) -> {
-            var asked = ListNodesRequest.newBuilder().addAllFilters(request.filters());
-            return calls.call(ControlCalls.listNodes(), asked.build()).getNodesList().stream()
+            var message = ListNodesRequest.newBuilder().addAllFilters(request.filters());
+            return calls.call(ControlCalls.listNodes(), message.build()).getNodesList().stream()
                     .map(ObjectJson::node);
         });
         routes.get("/nodes/{id}", ControlCalls.getNode().rule(), (calls, request) -> {
-            var asked = GetNodeRequest.newBuilder().setId(request.id());
+            var message = GetNodeRequest.newBuilder().setId(request.id());
             return ObjectJson.node(
-                            calls.call(ControlCalls.getNode(), asked.build()).getNode())
+                            calls.call(ControlCalls.getNode(), message.build()).getNode())
                     .node();
         });
-        routes.silent(
+        routes.withoutBody(
                 "POST",
                 "/nodes/{id}/update",
                 ControlCalls.updateNode().rule(),
@@ -68,7 +68,7 @@ final class SwarmRoutes {
                                 .setVersion(request.version("node"))
                                 .setSpec(request.body(ClusterForms.NODE))
                                 .build()));
-        routes.silent(
+        routes.withoutBody(
                 "DELETE",
                 "/nodes/{id}",
                 ControlCalls.removeNode().rule(),

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  * thread until closed.
  */
 final class ClientWatch implements AutoCloseable {
-    private static final Duration PULSE = Duration.ofSeconds(2);
-    private static final int PIECE_BYTES = 32 * 1024;
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
+    private static final int CHUNK_BYTES = 32 * 1024;
     private static final long STACK_BYTES = 256 * 1024;
 
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -34,8 +34,8 @@ final class ClientWatch implements AutoCloseable {
                 .stackSize(STACK_BYTES)
                 .start(() -> {
                     try {
-                        passOn(client, input);
-                        while (!closed.await(PULSE.toNanos(), TimeUnit.NANOSECONDS)) {
+                        forwardInput(client, input);
+                        while (!closed.await(KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS)) {
                             frames.write(StreamFrames.OUTPUT);
                         }
                     } catch (IOException e) {
@@ -48,11 +48,11 @@ final class ClientWatch implements AutoCloseable {
                 });
     }
 
-    private static void passOn(Duplex client, Optional<StandardInput> input) throws IOException {
-        var piece = new byte[PIECE_BYTES];
-        for (int n = client.input().read(piece); n >= 0; n = client.input().read(piece)) {
+    private static void forwardInput(Duplex client, Optional<StandardInput> input) throws IOException {
+        var chunk = new byte[CHUNK_BYTES];
+        for (int n = client.input().read(chunk); n >= 0; n = client.input().read(chunk)) {
             if (input.isPresent()) {
-                input.get().write(piece, n);
+                input.get().write(chunk, n);
             }
         }
     }

@@ -45,7 +45,7 @@ public final class ContainerApi implements Handler {
     /** @param host provides the host's total resources */
     public ContainerApi(Containers containers, HostUsage host) {
         var routes = new DockerRouter(router, ContainerApi::status);
-        var life = new LifeRoutes(containers);
+        var lifecycle = new LifecycleRoutes(containers);
         var logs = new LogRoute(containers);
         var stats = new StatsRoute(containers, host);
         routes.add("GET", "/containers/json", Rule.view(ObjectType.CONTAINER), new ListRoute(containers)::list);
@@ -58,17 +58,21 @@ public final class ContainerApi implements Handler {
         routes.add("POST", CONTAINER + "/attach", action("AttachContainer"), new AttachRoute(containers)::attach);
         routes.add("GET", CONTAINER + "/top", operating("TopContainer"), request -> top(containers, request));
         routes.add("GET", CONTAINER + "/stats", Rule.view(ObjectType.CONTAINER), stats::stats);
-        routes.add("POST", CONTAINER + "/wait", operating("WaitContainer").recording(Recorded.NOTHING), life::await);
-        routes.add("POST", CONTAINER + "/kill", action("KillContainer"), life::kill);
-        routes.add("POST", CONTAINER + "/stop", action("StopContainer"), life::stop);
-        routes.add("POST", CONTAINER + "/restart", action("RestartContainer"), life::restart);
-        routes.add("POST", CONTAINER + "/pause", action("PauseContainer"), life::pause);
-        routes.add("POST", CONTAINER + "/unpause", action("UnpauseContainer"), life::unpause);
         routes.add(
-                "POST", CONTAINER + "/resize", operating("ResizeContainer").recording(Recorded.NOTHING), life::resize);
-        routes.add("POST", CONTAINER + "/start", action("StartContainer"), life::start);
-        routes.add("POST", CONTAINER + "/rename", action("RenameContainer"), life::rename);
-        routes.add("DELETE", CONTAINER, action("RemoveContainer"), life::remove);
+                "POST", CONTAINER + "/wait", operating("WaitContainer").recording(Recorded.NOTHING), lifecycle::await);
+        routes.add("POST", CONTAINER + "/kill", action("KillContainer"), lifecycle::kill);
+        routes.add("POST", CONTAINER + "/stop", action("StopContainer"), lifecycle::stop);
+        routes.add("POST", CONTAINER + "/restart", action("RestartContainer"), lifecycle::restart);
+        routes.add("POST", CONTAINER + "/pause", action("PauseContainer"), lifecycle::pause);
+        routes.add("POST", CONTAINER + "/unpause", action("UnpauseContainer"), lifecycle::unpause);
+        routes.add(
+                "POST",
+                CONTAINER + "/resize",
+                operating("ResizeContainer").recording(Recorded.NOTHING),
+                lifecycle::resize);
+        routes.add("POST", CONTAINER + "/start", action("StartContainer"), lifecycle::start);
+        routes.add("POST", CONTAINER + "/rename", action("RenameContainer"), lifecycle::rename);
+        routes.add("DELETE", CONTAINER, action("RemoveContainer"), lifecycle::remove);
         routes.add(
                 "HEAD",
                 CONTAINER + "/archive",

@@ -60,8 +60,8 @@ final class ContainerFilter {
         requireWords("status", STATES);
         requireWords("is-task", Set.of("true", "1", "false", "0"));
 
-        this.before = madeAt("before", all);
-        this.since = madeAt("since", all);
+        this.before = createdAt("before", all);
+        this.since = createdAt("since", all);
     }
 
     private void requireWords(String key, Set<String> words) {
@@ -72,7 +72,7 @@ final class ContainerFilter {
         }
     }
 
-    private Optional<Instant> madeAt(String key, List<TaskContainer> all) {
+    private Optional<Instant> createdAt(String key, List<TaskContainer> all) {
         return filters.getOrDefault(key, List.of()).stream()
                 .findFirst()
                 .map(reference -> all.stream()
@@ -131,12 +131,12 @@ final class ContainerFilter {
         if (digest.startsWith(image) || digest.startsWith("sha256:" + image)) {
             return !image.isEmpty();
         }
-        var asked = ImageReference.find(image);
+        var wanted = ImageReference.find(image);
         var own = ImageReference.find(container.spec().getImage());
-        return asked.isPresent()
+        return wanted.isPresent()
                 && own.isPresent()
-                && asked.get().name().equals(own.get().name())
-                && (!image.contains(":") || asked.get().tag().equals(own.get().tag()));
+                && wanted.get().name().equals(own.get().name())
+                && (!image.contains(":") || wanted.get().tag().equals(own.get().tag()));
     }
 
     private static boolean ports(String wanted, Stream<SummaryJson.Port> ports, boolean published) {

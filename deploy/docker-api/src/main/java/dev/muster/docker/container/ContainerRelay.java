@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContainerRelay {
     private static final System.Logger LOG = System.getLogger(ContainerRelay.class.getName());
-    private static final int PIECE_BYTES = 32 * 1024;
+    private static final int CHUNK_BYTES = 32 * 1024;
 
     private final Exchange exchange;
     private final Conversation<RelayInput, RelayOutput> node;
@@ -73,11 +73,11 @@ final class ContainerRelay {
 
     private void sendInput(InputStream source) {
         Thread.ofVirtual().name("container-request").start(() -> {
-            var piece = new byte[PIECE_BYTES];
+            var chunk = new byte[CHUNK_BYTES];
             try {
-                for (int n = source.read(piece); n >= 0; n = source.read(piece)) {
+                for (int n = source.read(chunk); n >= 0; n = source.read(chunk)) {
                     node.send(RelayInput.newBuilder()
-                            .setData(ByteString.copyFrom(piece, 0, n))
+                            .setData(ByteString.copyFrom(chunk, 0, n))
                             .build());
                 }
                 node.send(RelayInput.newBuilder().setEndOfData(true).build());

@@ -160,7 +160,7 @@ record DockerStandalones(
                     .standalone()
                     .filter(own -> own.getPhase() == StandaloneContainer.Phase.RESTING)
                     .isPresent();
-            if (rests && pruning.takes(container.labels(), container.createdAt())) {
+            if (rests && pruning.matches(container.labels(), container.createdAt())) {
                 var freed = remove(container);
                 freed.ifPresent(_ -> deleted.add(container.id()));
                 bytes += freed.orElse(0L);

@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
  */
 final class ExecRoutes {
     /** Above this number, commands that have ended are forgotten, oldest first. */
-    private static final int KEPT = 1000;
+    private static final int MAX_SESSIONS = 1000;
 
     private static final int ID_BYTES = 32;
 
@@ -81,7 +81,7 @@ final class ExecRoutes {
         var id = HexFormat.of().formatHex(name);
         var streams = new ExecSession.Streams(
                 body.path("AttachStdout").asBoolean(), body.path("AttachStderr").asBoolean());
-        keep(new ExecSession(
+        remember(new ExecSession(
                 id, container.containerId(), order(id, container.task().getId(), body), streams, keys));
         request.respond(201, DockerJson.object().put("Id", id));
     }
@@ -114,10 +114,10 @@ final class ExecRoutes {
                 .build();
     }
 
-    private void keep(ExecSession session) {
+    private void remember(ExecSession session) {
         synchronized (sessions) {
             var eldest = sessions.values().iterator();
-            while (sessions.size() >= KEPT && eldest.hasNext()) {
+            while (sessions.size() >= MAX_SESSIONS && eldest.hasNext()) {
                 if (!eldest.next().runs()) {
                     eldest.remove();
                 }
@@ -154,7 +154,7 @@ final class ExecRoutes {
             throw e;
         }
         if (body.path("Detach").asBoolean()) {
-            session.startAlone(command);
+            session.startDetached(command);
             request.exchange().respond(200);
         } else {
             session.follow(command, request, body.path("Tty").asBoolean());
@@ -162,7 +162,7 @@ final class ExecRoutes {
     }
 
     private void resize(DockerRequest request) throws IOException {
-        var screen = LifeRoutes.screen(request);
+        var screen = LifecycleRoutes.screen(request);
         session(request)
                 .resize(TerminalSize.newBuilder()
                         .setRows(screen.rows())

@@ -26,12 +26,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class ExecSession {
     private static final System.Logger LOG = System.getLogger(ExecSession.class.getName());
-    private static final int PIECE_BYTES = 32 * 1024;
+    private static final int CHUNK_BYTES = 32 * 1024;
 
     /** The character that a terminal reads as the end of input. */
     private static final byte END_OF_TRANSMISSION = 4;
 
-    private static final ExecInput LET_GO =
+    private static final ExecInput DETACH =
             ExecInput.newBuilder().setLetGo(true).build();
 
     /** The streams that the client wants. */
@@ -48,7 +48,7 @@ final class ExecSession {
     private volatile int pid;
 
     /** No client is attached, so the command's output is dropped. */
-    private volatile boolean left;
+    private volatile boolean detached;
 
     ExecSession(String id, String containerId, ExecOrder order, Streams streams, DetachKeys keys) {
         this.id = id;
@@ -81,22 +81,22 @@ final class ExecSession {
     }
 
     /** Starts the command detached, and returns when it runs. */
-    void startAlone(Conversation<ExecInput, ExecOutput> command) {
+    void startDetached(Conversation<ExecInput, ExecOutput> command) {
         running = Optional.of(command);
         try {
-            command.send(LET_GO);
+            command.send(DETACH);
             var first = command.next();
             while (first.isPresent()
                     && !first.get().hasStarted()
                     && !first.get().hasEnd()) {
                 first = command.next();
             }
-            note(first.orElseThrow(() -> new IOException("it sent no answer")));
+            track(first.orElseThrow(() -> new IOException("it sent no answer")));
             var error = first.get().getEnd().getError();
             if (!error.isEmpty()) {
                 throw new HttpFailure(400, error);
             }
-            Thread.ofVirtual().name("exec-alone").start(() -> awaitEnd(command));
+            Thread.ofVirtual().name("exec-detached").start(() -> awaitEnd(command));
         } catch (IOException | HttpFailure e) {
             running = Optional.empty();
             command.close();
@@ -109,7 +109,7 @@ final class ExecSession {
     private void awaitEnd(Conversation<ExecInput, ExecOutput> command) {
         try (command) {
             for (var next = command.next(); next.isPresent() && runs(); next = command.next()) {
-                note(next.get());
+                track(next.get());
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "the end of command {0} was not reported: {1}", id, e.getMessage());
@@ -118,11 +118,11 @@ final class ExecSession {
         }
     }
 
-    private void note(ExecOutput said) {
-        if (said.hasStarted()) {
-            pid = said.getStarted().getPid();
-        } else if (said.hasEnd()) {
-            ended(said.getEnd().getExitCode());
+    private void track(ExecOutput output) {
+        if (output.hasStarted()) {
+            pid = output.getStarted().getPid();
+        } else if (output.hasEnd()) {
+            ended(output.getEnd().getExitCode());
         }
     }
 
@@ -134,16 +134,16 @@ final class ExecSession {
         running = Optional.of(command);
         try (command;
                 var client = request.exchange().hijack(StreamFrames.contentType(request, raw))) {
-            Thread.ofVirtual().name("exec-client").start(() -> passOn(client, command));
+            Thread.ofVirtual().name("exec-client").start(() -> forwardInput(client, command));
             var frames = new StreamFrames(client.output(), raw);
             for (var next = command.next(); next.isPresent(); next = command.next()) {
-                tell(next.get(), frames);
-                note(next.get());
+                writeIfAttached(next.get(), frames);
+                track(next.get());
                 if (next.get().hasEnd()) {
                     break;
                 }
             }
-            if (!left) {
+            if (!detached) {
                 client.output().flush();
             }
         } finally {
@@ -151,57 +151,57 @@ final class ExecSession {
         }
     }
 
-    private void tell(ExecOutput said, StreamFrames frames) throws IOException {
+    private void writeIfAttached(ExecOutput output, StreamFrames frames) throws IOException {
         try {
-            if (!left) {
-                say(said, frames);
+            if (!detached) {
+                write(output, frames);
             }
         } catch (IOException e) {
-            if (!left) {
+            if (!detached) {
                 throw e;
             }
         }
     }
 
-    private void say(ExecOutput said, StreamFrames frames) throws IOException {
-        switch (said.getOutputCase()) {
+    private void write(ExecOutput output, StreamFrames frames) throws IOException {
+        switch (output.getOutputCase()) {
             case STDOUT -> {
                 if (streams.output()) {
-                    frames.write(StreamFrames.OUTPUT, said.getStdout().toByteArray());
+                    frames.write(StreamFrames.OUTPUT, output.getStdout().toByteArray());
                 }
             }
             case STDERR -> {
                 if (streams.errors()) {
-                    frames.write(StreamFrames.ERRORS, said.getStderr().toByteArray());
+                    frames.write(StreamFrames.ERRORS, output.getStderr().toByteArray());
                 }
             }
-            case END -> say(said.getEnd(), frames);
+            case END -> write(output.getEnd(), frames);
             // A keep-alive: only sending shows whether the client is still connected.
             case OUTPUT_NOT_SET -> frames.write(StreamFrames.OUTPUT);
             case ID, STARTED, VOLUMES, HEAD -> {}
         }
     }
 
-    private static void say(ExecEnd end, StreamFrames frames) throws IOException {
+    private static void write(ExecEnd end, StreamFrames frames) throws IOException {
         if (!end.getError().isEmpty()) {
             frames.write(StreamFrames.ERRORS, (end.getError() + "\r\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private void passOn(Duplex client, Conversation<ExecInput, ExecOutput> command) {
-        var piece = new byte[PIECE_BYTES];
+    private void forwardInput(Duplex client, Conversation<ExecInput, ExecOutput> command) {
+        var chunk = new byte[CHUNK_BYTES];
         try {
-            for (int n = client.input().read(piece); n >= 0; n = client.input().read(piece)) {
+            for (int n = client.input().read(chunk); n >= 0; n = client.input().read(chunk)) {
                 if (order.getTerminal()) {
-                    send(command, keys.typed(piece, n));
+                    send(command, keys.typed(chunk, n));
                     if (keys.pressed()) {
-                        left = true;
-                        command.send(LET_GO);
+                        detached = true;
+                        command.send(DETACH);
                         client.close();
                         return;
                     }
                 } else {
-                    send(command, Arrays.copyOf(piece, n));
+                    send(command, Arrays.copyOf(chunk, n));
                 }
             }
             if (order.getTerminal() && order.getInput()) {

@@ -21,8 +21,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 record StandaloneClient(Containers containers, TaskContainer container, Standalone own, DockerRequest request) {
     private static final System.Logger LOG = System.getLogger(StandaloneClient.class.getName());
-    private static final int PIECE_BYTES = 32 * 1024;
-    private static final Duration PULSE = Duration.ofSeconds(2);
+    private static final int CHUNK_BYTES = 32 * 1024;
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
 
     void serve() throws IOException, InterruptedException {
         boolean raw = container.spec().getTty();
@@ -41,7 +41,7 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
                         .name("attached-client")
                         .start(() -> listen(client, frames, output));
                 try {
-                    tell(output, frames);
+                    forwardOutput(output, frames);
                 } finally {
                     listener.interrupt();
                 }
@@ -50,11 +50,11 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
         }
     }
 
-    private void tell(OutputTap output, StreamFrames frames) throws IOException, InterruptedException {
-        for (var piece = output.next(); piece.isPresent(); piece = output.next()) {
-            int stream = StreamFrames.stream(piece.get().stream());
+    private void forwardOutput(OutputTap output, StreamFrames frames) throws IOException, InterruptedException {
+        for (var chunk = output.next(); chunk.isPresent(); chunk = output.next()) {
+            int stream = StreamFrames.stream(chunk.get().stream());
             if (request.isOn(stream == StreamFrames.ERRORS ? "stderr" : "stdout")) {
-                frames.write(stream, piece.get().bytes().toByteArray());
+                frames.write(stream, chunk.get().bytes().toByteArray());
             }
         }
     }
@@ -62,9 +62,9 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
     /** Ends the output when the client disconnects. After the end of its input, only sending can detect that. */
     private void listen(Duplex client, StreamFrames frames, OutputTap output) {
         try (output) {
-            boolean stays = passOn(client);
-            while (stays && !Thread.interrupted()) {
-                LockSupport.parkNanos(PULSE.toNanos());
+            boolean attached = forwardInput(client);
+            while (attached && !Thread.interrupted()) {
+                LockSupport.parkNanos(KEEP_ALIVE.toNanos());
                 frames.write(StreamFrames.OUTPUT);
             }
         } catch (IOException | InterruptedException e) {
@@ -77,17 +77,17 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
     }
 
     /** False if the client has typed the keys to detach. */
-    private boolean passOn(Duplex client) throws IOException, InterruptedException {
+    private boolean forwardInput(Duplex client) throws IOException, InterruptedException {
         if (!request.isOn("stdin") || !container.spec().getOpenStdin()) {
             client.input().transferTo(OutputStream.nullOutputStream());
             return true;
         }
         var keys = DetachKeys.of(request.query("detachKeys"));
-        var piece = new byte[PIECE_BYTES];
+        var chunk = new byte[CHUNK_BYTES];
         try (var input = StandardInput.at(own.input(), container)) {
             own.endInput();
-            for (int n = client.input().read(piece); n >= 0; n = client.input().read(piece)) {
-                var typed = container.spec().getTty() ? keys.typed(piece, n) : Arrays.copyOf(piece, n);
+            for (int n = client.input().read(chunk); n >= 0; n = client.input().read(chunk)) {
+                var typed = container.spec().getTty() ? keys.typed(chunk, n) : Arrays.copyOf(chunk, n);
                 input.write(typed, typed.length);
                 if (keys.pressed()) {
                     containers.events(container).publish("detach");

@@ -24,14 +24,14 @@ record StatsRoute(Containers containers, HostUsage host) {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final ContainerStats NOTHING =
             new ContainerStats(Duration.ZERO, ContainerStats.CpuDetails.NONE, 0, 0, 0, 0, List.of());
-    private static final Look NO_LOOK =
-            new Look(Instant.EPOCH, Optional.empty(), new HostUsage.Processors(Duration.ZERO, 0));
+    private static final Sample NO_SAMPLE =
+            new Sample(Instant.EPOCH, Optional.empty(), new HostUsage.Processors(Duration.ZERO, 0));
 
     /** One sample. {@code used} is empty if the container is not running. */
-    private record Look(Instant time, Optional<ContainerStats> used, HostUsage.Processors processors) {}
+    private record Sample(Instant time, Optional<ContainerStats> used, HostUsage.Processors processors) {}
 
-    private Look look(TaskContainer container) {
-        return new Look(
+    private Sample sample(TaskContainer container) {
+        return new Sample(
                 containers.node().clock().instant(),
                 containers.node().runtime().stats(container.id()),
                 host.processors());
@@ -41,18 +41,18 @@ record StatsRoute(Containers containers, HostUsage host) {
         var container = containers.get(request.id());
         boolean stream = request.query("stream").isEmpty() || request.isOn("stream");
         request.interruptOnDisconnect();
-        var before = Optional.<Look>empty();
+        var before = Optional.<Sample>empty();
         if (!stream) {
             if (!request.isOn("one-shot") && container.runs()) {
-                before = Optional.of(look(container));
+                before = Optional.of(sample(container));
                 pause();
             }
-            request.respond(json(container, before, look(container)));
+            request.respond(json(container, before, sample(container)));
             return;
         }
         try (OutputStream out = request.exchange().stream(200, "application/json")) {
             while (true) {
-                var now = look(container);
+                var now = sample(container);
                 out.write(DockerJson.bytes(json(container, before, now)));
                 out.write('\n');
                 out.flush();
@@ -70,12 +70,12 @@ record StatsRoute(Containers containers, HostUsage host) {
         var _ = new CountDownLatch(1).await(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private ObjectNode json(TaskContainer container, Optional<Look> before, Look now) {
+    private ObjectNode json(TaskContainer container, Optional<Sample> before, Sample now) {
         var json = DockerJson.object()
                 .put("id", container.id())
                 .put("name", "/" + container.name())
                 .put("read", now.time().toString())
-                .put("preread", before.map(look -> look.time().toString()).orElse("0001-01-01T00:00:00Z"));
+                .put("preread", before.map(sample -> sample.time().toString()).orElse("0001-01-01T00:00:00Z"));
         // Scripts index these fields without checking, so they are always there.
         var used = now.used().orElse(NOTHING);
         json.put("num_procs", 0).putObject("storage_stats");
@@ -83,16 +83,16 @@ record StatsRoute(Containers containers, HostUsage host) {
         json.set("blkio_stats", disks(used));
         json.set("memory_stats", memory(used, now.used().isPresent() ? host.memoryBytes() : 0));
         json.set("cpu_stats", processors(now));
-        json.set("precpu_stats", processors(before.orElse(NO_LOOK)));
+        json.set("precpu_stats", processors(before.orElse(NO_SAMPLE)));
         if (now.used().isPresent() && container.pid() > 0) {
             json.set("networks", NetworkTraffic.of(container.pid()));
         }
         return json;
     }
 
-    private static ObjectNode processors(Look look) {
+    private static ObjectNode processors(Sample sample) {
         var json = DockerJson.object();
-        var used = look.used().orElse(NOTHING);
+        var used = sample.used().orElse(NOTHING);
         json.putObject("cpu_usage")
                 .put("total_usage", used.cpuTime().toNanos())
                 .put("usage_in_kernelmode", used.cpu().kernel().toNanos())
@@ -101,8 +101,8 @@ record StatsRoute(Containers containers, HostUsage host) {
                 .put("periods", used.cpu().periods())
                 .put("throttled_periods", used.cpu().throttledPeriods())
                 .put("throttled_time", used.cpu().throttled().toNanos());
-        return json.put("system_cpu_usage", look.processors().time().toNanos())
-                .put("online_cpus", look.processors().number());
+        return json.put("system_cpu_usage", sample.processors().time().toNanos())
+                .put("online_cpus", sample.processors().number());
     }
 
     /** @param all reported as the limit if there is no lower one */

@@ -172,11 +172,11 @@ sealed interface Part<M extends Message> {
         @Override
         public void read(ObjectNode json, String where, Message.Builder message) {
             JsonNode sent = find(json, name);
-            boolean silent = sent.isNull()
+            boolean unset = sent.isNull()
                     || sent.isMissingNode()
                     || sent.asText().isEmpty()
                     || sent.asText().equals("0");
-            if (!silent && !sent.asText().equals(value.asText())) {
+            if (!unset && !sent.asText().equals(value.asText())) {
                 throw new HttpFailure(
                         400, "invalid " + path(where, name) + ": " + sent + ": only " + value + " is supported");
             }

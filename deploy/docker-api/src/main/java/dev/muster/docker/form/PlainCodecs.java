@@ -124,16 +124,16 @@ final class PlainCodecs {
      * lose it.
      */
     static String encodable(String text) {
-        if (text.codePoints().noneMatch(PlainCodecs::isHalf)) {
+        if (text.codePoints().noneMatch(PlainCodecs::isSurrogate)) {
             return text;
         }
         return text.codePoints()
-                .map(point -> isHalf(point) ? 0xfffd : point)
+                .map(point -> isSurrogate(point) ? 0xfffd : point)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
-    private static boolean isHalf(int point) {
+    private static boolean isSurrogate(int point) {
         return point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE;
     }
 
@@ -143,17 +143,17 @@ final class PlainCodecs {
                 : BigIntegerNode.valueOf(new BigInteger(Long.toUnsignedString(value)));
     }
 
-    private static BigInteger whole(JsonNode json, String where, long least, long most) {
-        return whole(json, where, BigInteger.valueOf(least), BigInteger.valueOf(most));
+    private static BigInteger whole(JsonNode json, String where, long min, long max) {
+        return whole(json, where, BigInteger.valueOf(min), BigInteger.valueOf(max));
     }
 
-    private static BigInteger whole(JsonNode json, String where, BigInteger least, BigInteger most) {
+    private static BigInteger whole(JsonNode json, String where, BigInteger min, BigInteger max) {
         if (!json.isIntegralNumber()) {
             throw Codec.mismatch(where, "a whole number", json);
         }
         var value = json.bigIntegerValue();
-        if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-            throw Codec.mismatch(where, "a whole number from " + least + " to " + most, json);
+        if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+            throw Codec.mismatch(where, "a whole number from " + min + " to " + max, json);
         }
         return value;
     }

@@ -38,7 +38,7 @@ public final class StandaloneForms {
      * Unsupported fields of HostConfig. Each must be unset, or have the value after its equals sign, which applies
      * anyway.
      */
-    private static final List<String> NOT_HERE = List.of("""
+    private static final List<String> UNSUPPORTED = List.of("""
         Annotations BlkioDeviceReadBps BlkioDeviceReadIOps BlkioDeviceWriteBps BlkioDeviceWriteIOps BlkioWeightDevice Cgroup
         CgroupParent CgroupnsMode=private CpuCount CpuPercent CpuRealtimePeriod CpuRealtimeRuntime DeviceCgroupRules DeviceRequests
         IOMaximumBandwidth IOMaximumIOps IpcMode=private Isolation=default KernelMemory KernelMemoryTCP Links MaskedPaths
@@ -200,7 +200,7 @@ public final class StandaloneForms {
         }
         var host = at(body, "HostConfig");
         refuse(body, List.of("Domainname", "MacAddress"));
-        refuse(host, NOT_HERE);
+        refuse(host, UNSUPPORTED);
         try {
             var spec = SPEC.read(body, "").toBuilder();
             if (at(body, "Entrypoint").isArray() && spec.getContainer().getCommandCount() == 0) {
@@ -232,7 +232,7 @@ public final class StandaloneForms {
 
     /** The body of {@code POST /containers/ID/update}. */
     public static StandaloneSpec updated(JsonNode body) {
-        refuse(body, NOT_HERE);
+        refuse(body, UNSUPPORTED);
         refuse(body, List.of("Devices", "Ulimits"));
         var spec = CHANGEABLE.read(body, "").toBuilder();
         // For this limit only, 0 removes the limit and null keeps it.

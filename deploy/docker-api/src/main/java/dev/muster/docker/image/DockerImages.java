@@ -67,17 +67,17 @@ public record DockerImages(
     private JsonNode list(DockerRequest request) {
         var filters = request.filters();
 
-        var choice = ImageChoice.listed(filters, images::find, clock.instant());
+        var filter = ImageFilter.listed(filters, images::find, clock.instant());
         List<UserImage> all = images.list();
         Map<UserImage.Layer, Long> users = all.stream()
                 .flatMap(image -> image.layers().stream())
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         ArrayNode found = DockerJson.array();
         all.stream()
-                .filter(choice)
+                .filter(filter)
                 .sorted(Comparator.comparing(ImageJson::created).reversed())
                 .forEach(image -> {
-                    ObjectNode json = ImageJson.summary(ImageChoice.named(image, filters));
+                    ObjectNode json = ImageJson.summary(ImageFilter.named(image, filters));
                     if (request.isOn("shared-size")) {
                         json.put("SharedSize", sharedBytes(image, users));
                     }
@@ -122,10 +122,10 @@ public record DockerImages(
     }
 
     private void prune(DockerRequest request) throws IOException, InterruptedException {
-        var choice = ImageChoice.pruned(request.filters(), clock.instant());
+        var filter = ImageFilter.pruned(request.filters(), clock.instant());
 
         Set<String> needed = images.neededByServices(ofServices.get());
-        var pruned = images.prune(choice.and(image -> !needed.contains(image.digest())));
+        var pruned = images.prune(filter.and(image -> !needed.contains(image.digest())));
         ObjectNode body = DockerJson.object();
         body.set("ImagesDeleted", report(pruned.removed()));
         request.respond(body.put("SpaceReclaimed", pruned.bytes()));

@@ -90,7 +90,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
         PullProgress progress = (layer, phase, done, total) -> {
             String id = shortId(layer);
             if (begun.isEmpty() && begun.add("")) {
-                messages.say(DockerJson.object()
+                messages.send(DockerJson.object()
                         .put("status", "Pulling from " + ref.repository())
                         .put("id", ref.reference()));
             }
@@ -156,7 +156,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
         ObjectNode result = DockerJson.object();
         result.putObject("progressDetail");
         result.putObject("aux").put("Tag", tag).put("Digest", pushed.digest()).put("Size", pushed.bytes());
-        messages.say(result);
+        messages.send(result);
     }
 
     private void load(DockerRequest request) throws IOException {
@@ -175,7 +175,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
             for (String name : loaded) {
                 events.image("load", name, name);
                 String what = name.startsWith("sha256:") ? "Loaded image ID: " : "Loaded image: ";
-                messages.say(DockerJson.object().put("stream", what + name + "\n"));
+                messages.send(DockerJson.object().put("stream", what + name + "\n"));
             }
         });
     }

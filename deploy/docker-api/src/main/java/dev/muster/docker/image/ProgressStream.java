@@ -139,20 +139,20 @@ final class ProgressStream {
                 : failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    synchronized void say(ObjectNode message) {
+    synchronized void send(ObjectNode message) {
         waiting.add(message);
         notifyAll();
     }
 
     void status(String text) {
-        say(DockerJson.object().put("status", text));
+        send(DockerJson.object().put("status", text));
     }
 
     /** @param id the subject of the message: a layer or a tag */
     void status(String id, String text) {
         ObjectNode message = DockerJson.object().put("status", text);
         message.putObject("progressDetail");
-        say(message.put("id", id));
+        send(message.put("id", id));
     }
 
     /** A new count replaces an earlier one that has not been sent yet. */
@@ -165,6 +165,6 @@ final class ProgressStream {
         ObjectNode message = DockerJson.object().put("status", text);
         message.putObject("progressDetail").put("current", done).put("total", total);
         numbers.put(id, message.put("id", id));
-        say(message);
+        send(message);
     }
 }

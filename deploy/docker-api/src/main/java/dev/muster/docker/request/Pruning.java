@@ -14,7 +14,7 @@ import java.util.Optional;
  * Selects the unused objects to prune: those that are old enough, have all labels of one list, and have no label of
  * another.
  */
-public record Pruning(Optional<Instant> madeBefore, List<String> with, List<String> without) {
+public record Pruning(Optional<Instant> createdBefore, List<String> with, List<String> without) {
     /** Refuses unknown filters. */
     public static Pruning of(List<Filter> filters, Instant now) {
         Optional<Instant> until = Optional.empty();
@@ -43,8 +43,8 @@ public record Pruning(Optional<Instant> madeBefore, List<String> with, List<Stri
     }
 
     /** Whether to prune an object with these labels and this creation time. */
-    public boolean takes(Map<String, String> labels, Instant made) {
-        return madeBefore.filter(time -> !made.isBefore(time)).isEmpty()
+    public boolean matches(Map<String, String> labels, Instant created) {
+        return createdBefore.filter(time -> !created.isBefore(time)).isEmpty()
                 && with.stream().allMatch(label -> has(labels, label))
                 && without.stream().noneMatch(label -> has(labels, label));
     }

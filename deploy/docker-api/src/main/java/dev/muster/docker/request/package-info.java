@@ -1,7 +1,8 @@
 /**
- * What all routes of Docker's API share: versions, parameters, filters.
+ * What all routes of Docker's API share: versions, parameters, filters, responses and errors.
  *
- * <p>May depend on {@code form} and {@code dev.muster.http}. Start reading at {@code DockerRequest}.
+ * <p>May depend on {@code form} and {@code dev.muster.http}. Start reading at {@code DockerRouter}, then
+ * {@code DockerRequest}.
  */
 @NullMarked
 package dev.muster.docker.request;

@@ -54,9 +54,9 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
     }
 
     private JsonNode list(DockerRequest request) {
-        var choice = VolumeChoice.of(request.filters(), volumes.users().keySet());
+        var filter = VolumeFilter.of(request.filters(), volumes.users().keySet());
         ObjectNode body = DockerJson.object();
-        volumes.list().stream().filter(choice).map(VolumeJson::of).forEach(body.putArray("Volumes")::add);
+        volumes.list().stream().filter(filter).map(VolumeJson::of).forEach(body.putArray("Volumes")::add);
         return body.set("Warnings", DockerJson.array());
     }
 
@@ -110,7 +110,7 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
         List<Filter> others = new ArrayList<>();
         for (Filter filter : request.filters()) {
             if (filter.getKey().equals("all")) {
-                named = VolumeChoice.isTrue(filter);
+                named = VolumeFilter.isTrue(filter);
             } else if (filter.getKey().equals("until")) {
                 throw new HttpFailure(400, "invalid filter 'until': volumes are not pruned by their age");
             } else {
@@ -120,7 +120,7 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
         boolean all = named;
         Pruning pruning = Pruning.of(others, clock.instant());
         NodeVolumes.Pruned pruned = volumes.prune(volume ->
-                (all || VolumeJson.isAnonymous(volume)) && pruning.takes(volume.labels(), volume.createdAt()));
+                (all || VolumeJson.isAnonymous(volume)) && pruning.matches(volume.labels(), volume.createdAt()));
         ObjectNode body = DockerJson.object();
         pruned.names().forEach(body.putArray("VolumesDeleted")::add);
         request.respond(body.put("SpaceReclaimed", pruned.bytes()));

@@ -265,7 +265,7 @@ class ContainerApiTest {
     }
 
     @Test
-    void onePictureOfWhatAContainerUsesHasTwoLooks() {
+    void statsHaveTheCurrentAndThePreviousSample() {
         assertThat(client.get("/containers/web.1/stats?stream=0").body())
                 .contains(
                         "\"total_usage\":10000000", "\"precpu_stats\":{\"cpu_usage\"", "\"op\":\"read\",\"value\":4096")

@@ -26,13 +26,13 @@ import java.util.Optional;
 /** Sends backups from the daemon, and reads backups for a restore. */
 final class ClusterBackups {
     /** Large enough to make framing overhead negligible, small enough for many concurrent transfers. */
-    private static final int PIECE_BYTES = 256 * 1024;
+    private static final int CHUNK_BYTES = 256 * 1024;
 
     private ClusterBackups() {}
 
     /** Sends a backup in pieces. */
     static void send(ManagerNode manager, Responses<BackupResponse> responses) throws IOException {
-        try (OutputStream out = new BufferedOutputStream(new Pieces(responses), PIECE_BYTES)) {
+        try (OutputStream out = new BufferedOutputStream(new ChunkStream(responses), CHUNK_BYTES)) {
             manager.backup(out);
         } catch (ReadFailedException e) {
             throw ControlFailure.unavailable("no backup was made: " + e.getMessage());
@@ -58,10 +58,10 @@ final class ClusterBackups {
                 });
     }
 
-    private static final class Pieces extends OutputStream {
+    private static final class ChunkStream extends OutputStream {
         private final Responses<BackupResponse> responses;
 
-        Pieces(Responses<BackupResponse> responses) {
+        ChunkStream(Responses<BackupResponse> responses) {
             this.responses = responses;
         }
 

@@ -18,7 +18,7 @@ final class ManagerComponent implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ManagerComponent.class.getName());
 
     /** The interval between checks whether this node has become a manager or is no longer one. */
-    private static final Duration PULSE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** The component to keep running. One thread calls it. */
     interface Life {
@@ -34,7 +34,7 @@ final class ManagerComponent implements AutoCloseable {
     }
 
     /** The empty states that a node follows while it is not a manager. */
-    private final ClusterStates nothing = new ClusterStates();
+    private final ClusterStates noStates = new ClusterStates();
 
     private final LongSupplier nanoTime;
     private final Supplier<Optional<ClusterStates>> manager;
@@ -71,7 +71,7 @@ final class ManagerComponent implements AutoCloseable {
     }
 
     private ClusterStates source() {
-        return manager.get().orElse(nothing);
+        return manager.get().orElse(noStates);
     }
 
     private void follow(ClusterStates states) throws InterruptedException {
@@ -99,8 +99,8 @@ final class ManagerComponent implements AutoCloseable {
 
     /** Returns immediately when clients or the root may have changed. */
     private void awaitChange(ClusterStates.Subscription updates) throws InterruptedException {
-        long end = nanoTime.getAsLong() + PULSE.toNanos();
-        for (long left = PULSE.toNanos(); left > 0; left = end - nanoTime.getAsLong()) {
+        long end = nanoTime.getAsLong() + POLL_INTERVAL.toNanos();
+        for (long left = POLL_INTERVAL.toNanos(); left > 0; left = end - nanoTime.getAsLong()) {
             var update = updates.await(Duration.ofNanos(left));
             if (update.filter(one -> one.touched().touches(Kind.KIND_CLUSTER)).isPresent()) {
                 return;
@@ -116,7 +116,7 @@ final class ManagerComponent implements AutoCloseable {
         }
         thread.interrupt();
         try {
-            var _ = thread.join(PULSE);
+            var _ = thread.join(POLL_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -42,12 +42,12 @@ import java.util.function.Supplier;
  */
 final class NodeControl {
     /** Docker's clients wait about this long for a join. */
-    private static final Duration JOIN_BOUND = Duration.ofSeconds(20);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
 
     /**
      * At startup the daemon waits this long for a manager without a majority. After that, a new cluster can be forced.
      */
-    private static final Duration RESUME_BOUND = Duration.ofSeconds(45);
+    private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(45);
 
     private final Host host;
     private final ClusterPart part;
@@ -66,7 +66,7 @@ final class NodeControl {
                 .setSpec(given.getSpec().toBuilder().setAutolock(autolock))
                 .build();
         Member member = change(
-                request.getForceNewCluster() ? RESUME_BOUND : Duration.ZERO,
+                request.getForceNewCluster() ? RESUME_TIMEOUT : Duration.ZERO,
                 () -> request.getForceNewCluster() && !part.isFresh() ? force(request) : found(request));
         return InitResponse.newBuilder().setNodeId(member.identity().nodeId()).build();
     }
@@ -111,8 +111,8 @@ final class NodeControl {
             Membership membership = membership(
                             request.getListenAddress(), request.getAdvertiseAddress(), request.getDataPathAddress())
                     .withManagers(List.copyOf(request.getRemoteAddressesList()));
-            Member joined = part.enter(members -> members.join(membership, request, JOIN_BOUND));
-            awaitPlace(joined);
+            Member joined = part.enter(members -> members.join(membership, request, JOIN_TIMEOUT));
+            awaitJoined(joined);
             return JoinResponse.newBuilder()
                     .setNodeId(joined.identity().nodeId())
                     .setRole(joined.identity().role())
@@ -120,9 +120,9 @@ final class NodeControl {
         });
     }
 
-    private static void awaitPlace(Member joined) {
+    private static void awaitJoined(Member joined) {
         boolean manager = joined.identity().role() == NodeRole.ROLE_MANAGER;
-        if (!joined.awaitSession(JOIN_BOUND) || (manager && !joined.awaitManager(JOIN_BOUND))) {
+        if (!joined.awaitSession(JOIN_TIMEOUT) || (manager && !joined.awaitManager(JOIN_TIMEOUT))) {
             String why = joined.problem();
             throw ControlFailure.unavailable(
                     why.isEmpty() ? SwarmMessages.JOIN_TIMEOUT : SwarmMessages.JOIN_TIMEOUT + " So far: " + why);
@@ -200,9 +200,9 @@ final class NodeControl {
         return UploadedBackup.restore(host.options().dataDir, requests, this::restore);
     }
 
-    private <R> R change(Duration patience, Supplier<R> change) {
+    private <R> R change(Duration timeout, Supplier<R> change) {
         try {
-            return part.change(patience, change);
+            return part.change(timeout, change);
         } catch (EnrollmentFailure e) {
             RpcCode code = e.temporary() ? RpcCode.UNAVAILABLE : RpcCode.INVALID_ARGUMENT;
             throw new ControlFailure(code, String.valueOf(e.getMessage()));

@@ -26,8 +26,8 @@ public final class RemoteApi implements AutoCloseable {
     private final ClusterPart part;
     private final Optional<InetSocketAddress> address;
     private final MetricsRoutes metrics;
-    private final ManagerComponent pulse;
-    private final Optional<OwnAuthorityListener> own;
+    private final ManagerComponent component;
+    private final Optional<OwnAuthorityListener> ownAuthority;
     private Optional<CertifiedListener> listener = Optional.empty();
     private volatile String problem = "";
 
@@ -42,8 +42,8 @@ public final class RemoteApi implements AutoCloseable {
         this.part = part;
         this.address = Optional.ofNullable(host.options().dockerAddress)
                 .map(given -> HostPort.parse(given, DOCKERS_PORT).resolve("--docker-addr " + given));
-        this.own = OwnAuthorityListener.of(host, part, metrics);
-        this.pulse = new ManagerComponent("remote-api", host, part, new ManagerComponent.Life() {
+        this.ownAuthority = OwnAuthorityListener.of(host, part, metrics);
+        this.component = new ManagerComponent("remote-api", host, part, new ManagerComponent.Life() {
             @Override
             public void attend(ClusterStates states) {
                 attempt(states);
@@ -58,10 +58,10 @@ public final class RemoteApi implements AutoCloseable {
     }
 
     public void start() {
-        if (own.isPresent()) {
-            own.get().open(address.orElseThrow());
+        if (ownAuthority.isPresent()) {
+            ownAuthority.get().open(address.orElseThrow());
         } else if (address.isPresent()) {
-            pulse.start();
+            component.start();
         }
     }
 
@@ -75,7 +75,7 @@ public final class RemoteApi implements AutoCloseable {
             Optional<Cluster> cluster = states.current().cluster();
             Optional<Member> member = part.member();
             if (cluster.isEmpty() || member.isEmpty()) {
-                said(System.Logger.Level.INFO, "that takes a manager of a swarm, which this node is not");
+                reportProblem(System.Logger.Level.INFO, "that takes a manager of a swarm, which this node is not");
                 return;
             }
             if (listener.isEmpty()) {
@@ -91,11 +91,11 @@ public final class RemoteApi implements AutoCloseable {
             }
             problem = "";
         } catch (TrustFailure | ManagerFailure | UncheckedIOException e) {
-            said(System.Logger.Level.WARNING, String.valueOf(e.getMessage()));
+            reportProblem(System.Logger.Level.WARNING, String.valueOf(e.getMessage()));
         }
     }
 
-    private void said(System.Logger.Level level, String why) {
+    private void reportProblem(System.Logger.Level level, String why) {
         String text = "the API is not served on " + host.options().dockerAddress + " (--docker-addr): " + why;
         if (!problem.equals(text)) {
             problem = text;
@@ -106,7 +106,7 @@ public final class RemoteApi implements AutoCloseable {
     /** Waits until the listener has stopped. */
     @Override
     public void close() {
-        own.ifPresent(OwnAuthorityListener::close);
-        pulse.close();
+        ownAuthority.ifPresent(OwnAuthorityListener::close);
+        component.close();
     }
 }

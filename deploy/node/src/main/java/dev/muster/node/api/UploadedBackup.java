@@ -67,9 +67,9 @@ final class UploadedBackup {
 
     private static void write(FileChannel channel, ByteString data) {
         try {
-            ByteBuffer piece = data.asReadOnlyByteBuffer();
-            while (piece.hasRemaining()) {
-                channel.write(piece);
+            ByteBuffer chunk = data.asReadOnlyByteBuffer();
+            while (chunk.hasRemaining()) {
+                channel.write(chunk);
             }
         } catch (IOException e) {
             throw notKept(e);

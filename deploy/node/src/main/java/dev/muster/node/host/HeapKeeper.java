@@ -42,12 +42,12 @@ public final class HeapKeeper {
     /** The JVM refuses a minimum above the maximum, which decides the order of the changes. */
     private static void collectWidely() {
         var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        var least = jvm.getVMOption(MIN_FREE).getValue();
-        var most = jvm.getVMOption(MAX_FREE).getValue();
+        var minFree = jvm.getVMOption(MIN_FREE).getValue();
+        var maxFree = jvm.getVMOption(MAX_FREE).getValue();
         jvm.setVMOption(MAX_FREE, "100");
         jvm.setVMOption(MIN_FREE, WIDE_PERCENT);
         System.gc();
-        jvm.setVMOption(MIN_FREE, least);
-        jvm.setVMOption(MAX_FREE, most);
+        jvm.setVMOption(MIN_FREE, minFree);
+        jvm.setVMOption(MAX_FREE, maxFree);
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 /** Queries registries through the worker's client, with a timeout. The manager uses it to pin tags. Thread-safe. */
 public final class RegistryDigests implements ImageResolver, AutoCloseable {
     /** Shorter than a client's request timeout, so that a hanging registry causes a warning, not a failure. */
-    private static final Duration BOUND = Duration.ofSeconds(12);
+    private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
     private final RegistryClient registries;
     private final UserImages here;
@@ -85,11 +85,11 @@ public final class RegistryDigests implements ImageResolver, AutoCloseable {
     private <T> T ask(String who, Callable<T> question) {
         Future<T> asked = threads.submit(question);
         try {
-            return asked.get(BOUND.toMillis(), TimeUnit.MILLISECONDS);
+            return asked.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             asked.cancel(true);
             throw new ImageFailure(
-                    ImageFailure.Kind.UNREACHABLE, who + " did not answer within " + BOUND.toSeconds() + " s");
+                    ImageFailure.Kind.UNREACHABLE, who + " did not answer within " + TIMEOUT.toSeconds() + " s");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ImageFailure failure) {
                 throw failure;

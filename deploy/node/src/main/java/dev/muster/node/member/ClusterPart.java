@@ -34,10 +34,10 @@ public final class ClusterPart implements AutoCloseable {
     /**
      * Short, because the first manager to be unlocked has no majority yet, and the call must not wait for the others.
      */
-    private static final Duration UNLOCKED_BOUND = Duration.ofSeconds(3);
+    private static final Duration UNLOCK_TIMEOUT = Duration.ofSeconds(3);
 
     /** How long a call waits for a daemon that has just started to resume its membership. */
-    private static final Duration RESUME_BOUND = Duration.ofSeconds(10);
+    private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(10);
 
     private final Host host;
     private final MemberFiles files;
@@ -56,7 +56,7 @@ public final class ClusterPart implements AutoCloseable {
     public ClusterPart(Host host) {
         this.host = host;
         this.files = MemberFiles.in(host.options().dataDir);
-        this.status = new MemberStatus(files.exist(), RESUME_BOUND);
+        this.status = new MemberStatus(files.exist(), RESUME_TIMEOUT);
         this.members = new MemberFactory(host, files);
         this.events = new EventFeed(
                 () -> manager().map(ManagerNode::states), host.sources().clock());
@@ -100,7 +100,7 @@ public final class ClusterPart implements AutoCloseable {
         try {
             // A request may have come first, because the API listens already.
             if (member == null && files.exist()) {
-                resumeMember(LocalManager.keys(host, Optional.empty()), LocalManager.OWN_LOG);
+                resumeMember(LocalManager.keys(host, Optional.empty()), LocalManager.LOG_READ_TIMEOUT);
             }
         } catch (ManagerLocked e) {
             status.set(LocalNodeState.LOCAL_LOCKED);
@@ -138,7 +138,7 @@ public final class ClusterPart implements AutoCloseable {
     public void unlock(UnlockKey key) {
         Optional<ManagerKeys> keys = LocalManager.keys(host, Optional.of(key));
         try {
-            resumeMember(keys, UNLOCKED_BOUND);
+            resumeMember(keys, UNLOCK_TIMEOUT);
         } catch (RuntimeException e) {
             failed(e);
             throw new ControlFailure(RpcCode.INTERNAL, "unlocked, but " + e.getMessage());

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LocalManager.class.getName());
-    static final Duration OWN_LOG = Duration.ofSeconds(30);
+    static final Duration LOG_READ_TIMEOUT = Duration.ofSeconds(30);
 
     private final Host host;
     private final TlsContexts tls;
@@ -161,7 +161,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     void force(Optional<ManagerKeys> known, ManagerRecovery.Self self, ClusterSpec settings) {
         ManagerKeys keys = known.orElseGet(this::opened);
         ManagerRecovery.force(config, self, keys, settings, host.sources());
-        resume(keys, OWN_LOG);
+        resume(keys, LOG_READ_TIMEOUT);
         node().orElseThrow().awaitLeading();
     }
 
@@ -178,7 +178,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                             config.directory(),
                             backup.unlockKey(),
                             host.sources().secureRandom()),
-                    OWN_LOG);
+                    LOG_READ_TIMEOUT);
             node().orElseThrow().awaitLeading();
         } catch (RuntimeException e) {
             end();
@@ -235,7 +235,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
             throw gone;
         }
         if (hasState()) {
-            resume(opened(), OWN_LOG);
+            resume(opened(), LOG_READ_TIMEOUT);
             return;
         }
         String address = Memberships.problem(host, membership, false);
@@ -313,11 +313,11 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     private void failed(Throwable cause) {
         if (cause instanceof ManagerSuperseded gone) {
             superseded = gone;
-            endElsewhere("manager-superseded");
+            closeInBackground("manager-superseded");
         } else if (cause instanceof ManagerFailure stopped && stopped.temporary()) {
             failure = String.valueOf(stopped.getMessage());
             LOG.log(System.Logger.Level.ERROR, "the manager stops, containers keep running: {0}", failure);
-            endElsewhere("manager-stopped");
+            closeInBackground("manager-stopped");
         } else {
             endDaemon(cause);
         }
@@ -333,7 +333,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     }
 
     /** Closes on a new thread, because the caller is a thread of the manager that is being closed. */
-    private void endElsewhere(String name) {
+    private void closeInBackground(String name) {
         Thread.ofPlatform().name(name).start(this::close);
     }
 

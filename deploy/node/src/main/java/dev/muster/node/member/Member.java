@@ -126,9 +126,9 @@ public final class Member implements AutoCloseable {
     }
 
     /** Waits until this host is a manager and a member of the Raft group; false on timeout. */
-    public boolean awaitManager(Duration bound) {
-        return role.await(NodeRole.ROLE_MANAGER, bound)
-                && manager().map(node -> node.awaitMember(bound)).orElse(false);
+    public boolean awaitManager(Duration timeout) {
+        return role.await(NodeRole.ROLE_MANAGER, timeout)
+                && manager().map(node -> node.awaitMember(timeout)).orElse(false);
     }
 
     /** Gives up the manager role gracefully, if possible: see {@link SelfDemotion}. */
@@ -136,14 +136,14 @@ public final class Member implements AutoCloseable {
         if (!contacts.others().isEmpty()) {
             manager()
                     .ifPresent(manager ->
-                            SelfDemotion.hand(manager.control(), identity().nodeId(), role));
+                            SelfDemotion.demote(manager.control(), identity().nodeId(), role));
         }
     }
 
     /** Waits until the agent has had a session; false on timeout. */
-    public boolean awaitSession(Duration bound) {
+    public boolean awaitSession(Duration timeout) {
         try {
-            return session.await(bound.toMillis(), TimeUnit.MILLISECONDS);
+            return session.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

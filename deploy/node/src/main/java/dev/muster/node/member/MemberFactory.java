@@ -75,9 +75,9 @@ public final class MemberFactory {
     /**
      * Gets a certificate with a join token, and starts to open a session. A manager also starts to join the Raft group.
      */
-    public Member join(Membership membership, JoinRequest request, Duration bound) {
+    public Member join(Membership membership, JoinRequest request, Duration timeout) {
         NodeIdentity identity =
-                enrollment.enroll(membership.managers(), request.getToken(), request.getAvailability(), bound);
+                enrollment.enroll(membership.managers(), request.getToken(), request.getAvailability(), timeout);
         LocalManager.erase(host);
         files.identities().delete();
         files.store(membership, identity);

@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 /** The state of a host's membership, and what a call is told that needs a member. Thread safe. */
 final class MemberStatus {
     private final CountDownLatch resumed = new CountDownLatch(1);
-    private final Duration resumeBound;
+    private final Duration resumeTimeout;
     private volatile LocalNodeState state;
     private volatile String error = "";
 
     /** @param stored whether the host has a membership to resume */
-    MemberStatus(boolean stored, Duration resumeBound) {
+    MemberStatus(boolean stored, Duration resumeTimeout) {
         this.state = stored ? LocalNodeState.LOCAL_PENDING : LocalNodeState.LOCAL_INACTIVE;
-        this.resumeBound = resumeBound;
+        this.resumeTimeout = resumeTimeout;
     }
 
     LocalNodeState state() {
@@ -51,7 +51,7 @@ final class MemberStatus {
      */
     <M> M require(Supplier<Optional<M>> member) {
         try {
-            var _ = resumed.await(resumeBound.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = resumed.await(resumeTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -16,11 +16,11 @@ final class SelfDemotion {
     private static final System.Logger LOG = System.getLogger(SelfDemotion.class.getName());
 
     /** Leaving the Raft group takes at most one leadership transfer and one change of the group. */
-    private static final Duration BOUND = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private SelfDemotion() {}
 
-    static void hand(Control control, String nodeId, RoleSwitcher role) {
+    static void demote(Control control, String nodeId, RoleSwitcher role) {
         try {
             Node node = control.nodes()
                     .get(GetNodeRequest.newBuilder().setId(nodeId).build())
@@ -35,7 +35,7 @@ final class SelfDemotion {
             LOG.log(System.Logger.Level.WARNING, "leaving without telling the other managers: {0}", e.text());
             return;
         }
-        if (!role.await(NodeRole.ROLE_WORKER, BOUND)) {
+        if (!role.await(NodeRole.ROLE_WORKER, TIMEOUT)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "leaving, although this manager still counts for the majority of the others");

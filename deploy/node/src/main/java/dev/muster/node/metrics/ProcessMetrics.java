@@ -39,7 +39,7 @@ final class ProcessMetrics {
                     .add(number(status[RESIDENT]) * PAGE_BYTES);
             to.gauge("process_open_fds", "Number of open file descriptors.").add(files.count());
             to.gauge("process_max_fds", "Maximum number of open file descriptors.")
-                    .add(mostFiles());
+                    .add(maxFiles());
             to.gauge("jvm_threads_current", "Current thread count of a JVM, without virtual threads")
                     .add(number(status[THREADS]));
         } catch (IOException e) {
@@ -62,7 +62,7 @@ final class ProcessMetrics {
         return value(Path.of("/proc/stat"), "btime ");
     }
 
-    private static double mostFiles() throws IOException {
+    private static double maxFiles() throws IOException {
         return value(SELF.resolve("limits"), "Max open files ");
     }
 

@@ -20,9 +20,9 @@ import java.util.Set;
  * The routes that start, signal, stop, pause, remove and wait for containers. If a client disconnects, a wait ends, but
  * every other operation is completed.
  */
-record LifeRoutes(Containers containers) {
+record LifecycleRoutes(Containers containers) {
     /** Stands for Docker's -1, which means no timeout. */
-    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+    private static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
 
     private static final Set<String> CONDITIONS = Set.of("", "not-running", "next-exit", "removed");
 
@@ -51,7 +51,7 @@ record LifeRoutes(Containers containers) {
     private static StopOrder order(DockerRequest request) {
         return new StopOrder(
                 Optional.of(request.query("signal")).filter(signal -> !signal.isEmpty()),
-                request.number("t").map(seconds -> seconds < 0 ? FOR_EVER : Duration.ofSeconds(seconds)));
+                request.number("t").map(seconds -> seconds < 0 ? NO_TIMEOUT : Duration.ofSeconds(seconds)));
     }
 
     void pause(DockerRequest request) throws IOException {

@@ -27,10 +27,10 @@ import java.util.stream.Stream;
  *
  * @param control called for each request; throws the error for the caller while this node is not a manager
  */
-record DockerRoutes(DockerRouter router, Supplier<Control> control) {
+record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
 
     /** Errors that Docker's daemon detects before it calls the cluster, and reports in its own words. */
-    private static final Set<RpcCode> OWN_WORDS =
+    private static final Set<RpcCode> NOT_WRAPPED =
             Set.of(RpcCode.NOT_FOUND, RpcCode.PERMISSION_DENIED, RpcCode.UNAVAILABLE);
 
     /** Marks the refusal of something that Docker can do, so no client matches on it. */
@@ -46,14 +46,14 @@ record DockerRoutes(DockerRouter router, Supplier<Control> control) {
             String pattern,
             Rule rule,
             BiFunction<Calls, DockerRequest, JsonNode> read,
-            Function<DockerRequest, JsonNode> elsewhere) {
+            Function<DockerRequest, JsonNode> onWorker) {
         router.get(
                 pattern,
                 rule,
                 request -> manager()
                         .map(found ->
                                 read.apply(new Calls(found, request.exchange().caller()), request))
-                        .orElseGet(() -> elsewhere.apply(request)));
+                        .orElseGet(() -> onWorker.apply(request)));
     }
 
     /** Adds a route that returns a list, which may be long. */
@@ -79,8 +79,8 @@ record DockerRoutes(DockerRouter router, Supplier<Control> control) {
     }
 
     /** A copy that responds with the given status when this node refuses a request because it is not a manager. */
-    DockerRoutes withoutManager(int status) {
-        return new DockerRoutes(router, () -> {
+    ManagerRoutes withoutManager(int status) {
+        return new ManagerRoutes(router, () -> {
             try {
                 return control.get();
             } catch (ControlFailure failure) {
@@ -99,31 +99,30 @@ record DockerRoutes(DockerRouter router, Supplier<Control> control) {
             String pattern,
             Rule rule,
             BiFunction<Calls, DockerRequest, JsonNode> change,
-            Function<DockerRequest, JsonNode> elsewhere) {
+            Function<DockerRequest, JsonNode> onWorker) {
         router.add(
                 "POST",
                 pattern,
                 rule,
-                request ->
-                        request.respond(manager().isPresent() ? changed(request, change) : elsewhere.apply(request)));
+                request -> request.respond(manager().isPresent() ? changed(request, change) : onWorker.apply(request)));
     }
 
     /** Adds a route that makes a change and responds without a body. */
-    void silent(String method, String pattern, Rule rule, int status, BiConsumer<Calls, DockerRequest> change) {
-        silent(method, pattern, rule, status, change, _ -> {});
+    void withoutBody(String method, String pattern, Rule rule, int status, BiConsumer<Calls, DockerRequest> change) {
+        withoutBody(method, pattern, rule, status, change, _ -> {});
     }
 
-    /** @param elsewhere may throw a better error than that this node is not a manager */
-    void silent(
+    /** @param onWorker may throw a better error than that this node is not a manager */
+    void withoutBody(
             String method,
             String pattern,
             Rule rule,
             int status,
             BiConsumer<Calls, DockerRequest> change,
-            Consumer<DockerRequest> elsewhere) {
+            Consumer<DockerRequest> onWorker) {
         router.add(method, pattern, rule, request -> {
             if (manager().isEmpty()) {
-                elsewhere.accept(request);
+                onWorker.accept(request);
             }
             changed(request, (calls, _) -> {
                 change.accept(calls, request);
@@ -160,7 +159,7 @@ record DockerRoutes(DockerRouter router, Supplier<Control> control) {
 
     /** Formats the error as Docker's daemon passes on swarm's errors: clients match on these words. */
     private static String text(ControlFailure failure) {
-        if (OWN_WORDS.contains(failure.code()) || failure.text().contains(NOT_YET)) {
+        if (NOT_WRAPPED.contains(failure.code()) || failure.text().contains(NOT_YET)) {
             return failure.text();
         }
         String code = Arrays.stream(failure.code().wireName().split("_", -1))

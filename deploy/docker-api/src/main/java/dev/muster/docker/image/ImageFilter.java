@@ -3,7 +3,7 @@ package dev.muster.docker.image;
 import dev.muster.api.Filter;
 import dev.muster.api.ImageReference;
 import dev.muster.docker.request.Pruning;
-import dev.muster.docker.volume.VolumeChoice;
+import dev.muster.docker.volume.VolumeFilter;
 import dev.muster.http.HttpFailure;
 import dev.muster.worker.image.UserImage;
 import java.time.Instant;
@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 /**
  * Selects the images to list or prune by a client's filters. Values of one key are alternatives; labels must all match.
  */
-final class ImageChoice {
-    private ImageChoice() {}
+final class ImageFilter {
+    private ImageFilter() {}
 
     /** @param find looks up the image that a filter names */
     static Predicate<UserImage> listed(List<Filter> filters, Function<String, UserImage> find, Instant now) {
@@ -31,7 +31,7 @@ final class ImageChoice {
                 case "reference" ->
                     all = all.and(image -> !named(image, filters).tags().isEmpty());
                 case "dangling" -> {
-                    boolean wanted = VolumeChoice.isTrue(filter);
+                    boolean wanted = VolumeFilter.isTrue(filter);
                     all = all.and(image -> isDangling(image) == wanted);
                 }
                 case "before" -> {
@@ -46,7 +46,7 @@ final class ImageChoice {
             }
         }
         Pruning labelsAndAge = Pruning.of(ages, now);
-        return all.and(image -> labelsAndAge.takes(image.labels(), ImageJson.created(image)));
+        return all.and(image -> labelsAndAge.matches(image.labels(), ImageJson.created(image)));
     }
 
     /** Only images without a tag, unless the filters say otherwise. */
@@ -54,13 +54,13 @@ final class ImageChoice {
         Optional<Filter> dangling = filters.stream()
                 .filter(each -> each.getKey().equals("dangling"))
                 .findFirst();
-        boolean tagged = dangling.isPresent() && !VolumeChoice.isTrue(dangling.get());
+        boolean tagged = dangling.isPresent() && !VolumeFilter.isTrue(dangling.get());
         Pruning pruning = Pruning.of(
                 filters.stream()
                         .filter(each -> !each.getKey().equals("dangling"))
                         .toList(),
                 now);
-        return image -> (tagged || isDangling(image)) && pruning.takes(image.labels(), ImageJson.created(image));
+        return image -> (tagged || isDangling(image)) && pruning.matches(image.labels(), ImageJson.created(image));
     }
 
     private static boolean isDangling(UserImage image) {
@@ -82,7 +82,7 @@ final class ImageChoice {
         List<Pattern> patterns = filters.stream()
                 .filter(filter -> filter.getKey().equals("reference"))
                 .flatMap(filter -> filter.getValuesList().stream())
-                .map(ImageChoice::pattern)
+                .map(ImageFilter::pattern)
                 .toList();
         if (patterns.isEmpty()) {
             return image;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ImageChoiceTest {
+class ImageFilterTest {
     private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
     private static final String DIGEST = "sha256:" + "a".repeat(64);
 
@@ -45,25 +45,25 @@ class ImageChoiceTest {
     })
     void takesWhatTheFilterSays(String key, String value, boolean taken) throws IOException {
         var image = image("docker.io/library/nginx:alpine", "r.com/web:1");
-        var choice = ImageChoice.listed(filter(key, value), _ -> image, NOW);
+        var choice = ImageFilter.listed(filter(key, value), _ -> image, NOW);
         assertThat(choice.test(image)).isEqualTo(taken);
     }
 
     @Test
     void showsOnlyTheNamesThatAreWanted() throws IOException {
         var image = image("docker.io/library/nginx:alpine", "r.com/web:1");
-        var shown = ImageChoice.named(image, filter("reference", "r.com/web"));
+        var shown = ImageFilter.named(image, filter("reference", "r.com/web"));
         assertThat(shown.tags()).containsExactly("r.com/web:1");
         assertThat(shown.digests()).containsExactly("r.com/web@" + DIGEST);
-        assertThat(ImageChoice.named(image, List.of())).isEqualTo(image);
+        assertThat(ImageFilter.named(image, List.of())).isEqualTo(image);
     }
 
     @Test
     void pruningTakesOnlyImagesWithoutATagUnlessToldOtherwise() throws IOException {
-        assertThat(ImageChoice.pruned(List.of(), NOW).test(image("r.com/web:1")))
+        assertThat(ImageFilter.pruned(List.of(), NOW).test(image("r.com/web:1")))
                 .isFalse();
-        assertThat(ImageChoice.pruned(List.of(), NOW).test(image())).isTrue();
-        assertThat(ImageChoice.pruned(filter("dangling", "false"), NOW).test(image("r.com/web:1")))
+        assertThat(ImageFilter.pruned(List.of(), NOW).test(image())).isTrue();
+        assertThat(ImageFilter.pruned(filter("dangling", "false"), NOW).test(image("r.com/web:1")))
                 .isTrue();
     }
 }

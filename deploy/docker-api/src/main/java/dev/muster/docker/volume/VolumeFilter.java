@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Selects volumes by a client's filters. Values of one key are alternatives; labels must all match. */
-public final class VolumeChoice {
-    private VolumeChoice() {}
+public final class VolumeFilter {
+    private VolumeFilter() {}
 
     /** @param used names of the volumes that tasks use */
     static Predicate<Volume> of(List<Filter> filters, Set<String> used) {
