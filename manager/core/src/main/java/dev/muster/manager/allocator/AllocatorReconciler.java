@@ -8,10 +8,8 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.loop.Reason;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import dev.muster.manager.state.TouchedPart;
 import java.time.Duration;
@@ -49,7 +47,7 @@ public final class AllocatorReconciler implements ControlLoop {
         pass.nodes(touched);
         pass.services(touched);
         pass.changeSets.addAll(pass.addresses.movedCursors(now, name()));
-        var decision = new Decision(pass.changeSets, Optional.empty(), pass.reasons);
+        var decision = Decision.propose(pass.changeSets);
         return pass.failed ? decision.orWakeAt(now.plus(RETRY)) : decision;
     }
 
@@ -60,7 +58,6 @@ public final class AllocatorReconciler implements ControlLoop {
         private final AddressBook addresses;
         private final EndpointAllocation endpoints;
         private final List<ChangeSet> changeSets = new ArrayList<>();
-        private final List<Reason> reasons = new ArrayList<>();
         private boolean failed;
 
         Pass(ClusterState state, Instant now) {
@@ -116,10 +113,7 @@ public final class AllocatorReconciler implements ControlLoop {
                 changes.update(service.toBuilder().setEndpoint(target).build());
             }
             var problem = target.getErr();
-            if (!problem.isEmpty()) {
-                failed = true;
-                reasons.add(new Reason(ObjectKey.service(service.getId()), problem));
-            }
+            failed |= !problem.isEmpty();
             for (var task : waiting) {
                 var allocated = problem.isEmpty()
                         ? TaskAllocation.allocate(state, addresses, task, now)
@@ -151,10 +145,7 @@ public final class AllocatorReconciler implements ControlLoop {
                                 .update(result.node())
                                 .build());
                     }
-                    for (var problem : result.problems()) {
-                        failed = true;
-                        reasons.add(new Reason(ObjectKey.node(id), problem));
-                    }
+                    failed |= result.exhausted();
                 });
             }
         }

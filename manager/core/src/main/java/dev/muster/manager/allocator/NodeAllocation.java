@@ -11,7 +11,6 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
 import dev.muster.manager.state.Touched;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -25,9 +24,9 @@ final class NodeAllocation {
 
     /**
      * @param node as it should be
-     * @param problems networks it could not get an address in, and why
+     * @param exhausted whether a network had no address left for it or for one of its containers
      */
-    record Result(Node node, List<String> problems) {}
+    record Result(Node node, boolean exhausted) {}
 
     /**
      * Nodes that need work although they were not touched: those without an ingress address, those in deleted
@@ -80,30 +79,28 @@ final class NodeAllocation {
                 attachments.add(present);
             }
         }
-        var problems = new ArrayList<String>();
+        boolean exhausted = false;
         for (var networkId : wanted) {
             // A network without a subnet is waited for; its tasks have no address yet either.
-            addresses
-                    .pool(networkId)
-                    .ifPresent(pool -> pool.forNode()
-                            .ifPresentOrElse(
-                                    address -> attachments.add(NetworkAttachment.newBuilder()
-                                            .setNetworkId(networkId)
-                                            .setAddress(address)
-                                            .build()),
-                                    () -> problems.add(pool.exhaustion())));
+            var pool = addresses.pool(networkId);
+            var address = pool.flatMap(AddressPool::forNode);
+            address.ifPresent(free -> attachments.add(NetworkAttachment.newBuilder()
+                    .setNetworkId(networkId)
+                    .setAddress(free)
+                    .build()));
+            exhausted |= pool.isPresent() && address.isEmpty();
         }
         var allocated = node.toBuilder().clearAttachments().addAllAttachments(attachments);
         for (var container : allocated.getContainersBuilderList()) {
             var place = container.getPlaceBuilder();
             if (place.getAddress().isEmpty()) {
-                addresses
-                        .pool(place.getNetworkId())
-                        .ifPresent(pool -> pool.forService()
-                                .ifPresentOrElse(place::setAddress, () -> problems.add(pool.exhaustion())));
+                var pool = addresses.pool(place.getNetworkId());
+                var address = pool.flatMap(AddressPool::forService);
+                address.ifPresent(place::setAddress);
+                exhausted |= pool.isPresent() && address.isEmpty();
             }
         }
-        return new Result(allocated.build(), problems);
+        return new Result(allocated.build(), exhausted);
     }
 
     /** Whether a task of the network has ended on the node, and the next one may be placed there in a moment. */

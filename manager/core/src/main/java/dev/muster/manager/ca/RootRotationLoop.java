@@ -8,10 +8,8 @@ import dev.muster.api.RootCa;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.loop.Reason;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import dev.muster.pki.NodeKeys;
 import dev.muster.pki.Pem;
@@ -19,11 +17,9 @@ import dev.muster.pki.TrustRoots;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /**
  * Moves the nodes from one root to the next. Nodes are asked in batches to renew their certificates. Once every node
@@ -38,9 +34,6 @@ public final class RootRotationLoop implements ControlLoop {
     static final int BATCH = 30;
 
     static final Duration BETWEEN_BATCHES = Duration.ofSeconds(3);
-
-    /** Reasons name this many nodes. */
-    private static final int NAMED = 5;
 
     @Override
     public String name() {
@@ -101,17 +94,14 @@ public final class RootRotationLoop implements ControlLoop {
         var unasked = behind.stream()
                 .filter(node -> !node.getCertificateIssuerWanted().equals(key))
                 .toList();
-        var reason = new Reason(
-                new ObjectKey(Kind.KIND_CLUSTER, cluster.getId()),
-                "the root's rotation waits for certificates of " + names(behind));
         if (unasked.isEmpty()) {
-            return Decision.NOTHING.with(reason);
+            return Decision.NOTHING;
         }
         var next = cluster.getRootCa().hasLastRenewals()
                 ? Timestamps.instant(cluster.getRootCa().getLastRenewals()).plus(BETWEEN_BATCHES)
                 : Instant.MIN;
         if (next.isAfter(now)) {
-            return Decision.wakeAt(next).with(reason);
+            return Decision.wakeAt(next);
         }
         var changes = changes(now)
                 .update(cluster.toBuilder()
@@ -121,18 +111,7 @@ public final class RootRotationLoop implements ControlLoop {
                 .limit(BATCH)
                 .forEach(node -> changes.update(
                         node.toBuilder().setCertificateIssuerWanted(key).build()));
-        return Decision.propose(changes).orWakeAt(now.plus(BETWEEN_BATCHES)).with(reason);
-    }
-
-    private static String names(List<Node> nodes) {
-        var named = new ArrayList<String>();
-        for (var node : nodes.subList(0, Math.min(NAMED, nodes.size()))) {
-            var hostname = node.getDescription().getHostname();
-            named.add((hostname.isEmpty() ? node.getId() : hostname)
-                    + (node.getStatus().getState() == NodeState.NODE_READY ? "" : " (not ready)"));
-        }
-        return named.stream().collect(Collectors.joining(", "))
-                + (nodes.size() > NAMED ? " and " + (nodes.size() - NAMED) + " more" : "");
+        return Decision.propose(changes).orWakeAt(now.plus(BETWEEN_BATCHES));
     }
 
     /** The cluster with the new root and its tokens, and without the settings that only the old root needed. */

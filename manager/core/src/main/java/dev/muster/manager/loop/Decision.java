@@ -13,21 +13,23 @@ import java.util.stream.Stream;
  * @param changeSets to propose, each accepted or rejected separately; none may rely on another
  * @param nextWakeup when to run again even if nothing is touched. If the pass looked at only a part of the state, this
  *     applies to that part, and an earlier wakeup stays
- * @param reasons explanations for users
  */
-public record Decision(List<ChangeSet> changeSets, Optional<Instant> nextWakeup, List<Reason> reasons) {
-    public static final Decision NOTHING = new Decision(List.of(), Optional.empty(), List.of());
+public record Decision(List<ChangeSet> changeSets, Optional<Instant> nextWakeup) {
+    public static final Decision NOTHING = propose(List.of());
 
     /** Drops the change sets that change nothing. */
     public Decision {
         changeSets = changeSets.stream()
                 .filter(changeSet -> changeSet.getChangesCount() > 0)
                 .toList();
-        reasons = List.copyOf(reasons);
     }
 
     public static Decision propose(ChangeSetBuilder changeSet) {
-        return NOTHING.with(changeSet.build());
+        return propose(List.of(changeSet.build()));
+    }
+
+    public static Decision propose(List<ChangeSet> changeSets) {
+        return new Decision(changeSets, Optional.empty());
     }
 
     public static Decision wakeAt(Instant instant) {
@@ -36,27 +38,19 @@ public record Decision(List<ChangeSet> changeSets, Optional<Instant> nextWakeup,
 
     public Decision with(ChangeSet changeSet) {
         return new Decision(
-                Stream.concat(changeSets.stream(), Stream.of(changeSet)).toList(), nextWakeup, reasons);
-    }
-
-    public Decision with(Reason reason) {
-        return new Decision(
-                changeSets,
-                nextWakeup,
-                Stream.concat(reasons.stream(), Stream.of(reason)).toList());
+                Stream.concat(changeSets.stream(), Stream.of(changeSet)).toList(), nextWakeup);
     }
 
     /** The same decision, with a wakeup at this time at the latest. */
     public Decision orWakeAt(Instant instant) {
-        return new Decision(changeSets, earlier(nextWakeup, Optional.of(instant)), reasons);
+        return new Decision(changeSets, earlier(nextWakeup, Optional.of(instant)));
     }
 
     /** The two decisions combined. */
     public Decision and(Decision other) {
         return new Decision(
                 Stream.concat(changeSets.stream(), other.changeSets.stream()).toList(),
-                earlier(nextWakeup, other.nextWakeup),
-                Stream.concat(reasons.stream(), other.reasons.stream()).toList());
+                earlier(nextWakeup, other.nextWakeup));
     }
 
     static Optional<Instant> earlier(Optional<Instant> left, Optional<Instant> right) {

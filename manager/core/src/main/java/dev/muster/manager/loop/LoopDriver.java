@@ -36,7 +36,6 @@ public final class LoopDriver implements AutoCloseable {
     private Instant notBefore = Instant.MIN;
     private Backoff errors = Backoff.NONE;
     private Backoff rejections = Backoff.NONE;
-    private volatile List<Reason> reasons = List.of();
 
     public LoopDriver(
             ControlLoop loop, ClusterStates states, Proposer proposer, InstantSource clock, RandomGenerator random) {
@@ -49,11 +48,6 @@ public final class LoopDriver implements AutoCloseable {
 
     public ControlLoop loop() {
         return loop;
-    }
-
-    /** Why the loop decided as it did in its last pass. */
-    public List<Reason> reasons() {
-        return reasons;
     }
 
     /** Whether a pass has something to look at now. */
@@ -105,7 +99,6 @@ public final class LoopDriver implements AutoCloseable {
         }
         try {
             var decision = loop.decide(updates.seen(), now, random, unsettled);
-            reasons = decision.reasons();
             wakeup = unsettled.everything() ? decision.nextWakeup() : Decision.earlier(wakeup, decision.nextWakeup());
             if (decision.changeSets().isEmpty()) {
                 settled();

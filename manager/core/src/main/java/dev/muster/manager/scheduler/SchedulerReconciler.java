@@ -54,7 +54,7 @@ public final class SchedulerReconciler implements ControlLoop {
             }
             pass.place(group);
         }
-        var decision = new Decision(pass.changeSets(), pass.nextReview(), List.of());
+        var decision = new Decision(pass.changeSets(), pass.nextReview());
         if (pass.full()) {
             return decision.orWakeAt(now);
         }

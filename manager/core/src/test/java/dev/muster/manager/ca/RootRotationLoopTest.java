@@ -151,8 +151,7 @@ class RootRotationLoopTest {
         log.propose(new ChangeSetBuilder(NOW, "test")
                 .update(tell(last.toBuilder(), old, old).build())
                 .build());
-        assertThat(pass(NOW.plusSeconds(6)).reasons())
-                .anySatisfy(reason -> assertThat(reason.text()).contains("host-0"));
+        pass(NOW.plusSeconds(6));
         assertThat(cluster().getRootCa().hasRotation()).isTrue();
 
         everyNodeTells(next, old);

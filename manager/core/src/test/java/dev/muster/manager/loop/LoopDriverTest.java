@@ -11,7 +11,6 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.state.Touched;
@@ -154,7 +153,7 @@ class LoopDriverTest {
             if (broken[0]) {
                 throw new IllegalStateException("broken on purpose");
             }
-            return Decision.NOTHING.with(new Reason(ObjectKey.node("n"), "all is well"));
+            return Decision.wakeAt(Instant.MAX);
         })) {
             driver.step();
             assertThat(driver.step()).isFalse();
@@ -164,7 +163,7 @@ class LoopDriverTest {
             clock.advance(Duration.ofSeconds(1));
             assertThat(driver.step()).isTrue();
             assertThat(hints.getLast().everything()).isTrue();
-            assertThat(driver.reasons()).containsExactly(new Reason(ObjectKey.node("n"), "all is well"));
+            assertThat(driver.nextWakeup()).contains(Instant.MAX);
         }
     }
 

@@ -56,7 +56,7 @@ public final class LostNodeReconciler implements ControlLoop {
                 wakeup = now;
             }
         }
-        return new Decision(changeSets, Optional.ofNullable(wakeup), List.of());
+        return new Decision(changeSets, Optional.ofNullable(wakeup));
     }
 
     private static List<Node> touchedNodes(ClusterState state, Touched touched) {

@@ -9,7 +9,6 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.loop.Reason;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.Replacements;
@@ -19,7 +18,6 @@ import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +68,6 @@ final class MovePass {
     private final Map<String, Integer> underWay = new HashMap<>();
     private final Map<String, Boolean> findsNoNode = new HashMap<>();
     private final List<ChangeSet> changeSets = new ArrayList<>();
-    private final List<Reason> reasons = new ArrayList<>();
     private Optional<Instant> wakeup = Optional.empty();
 
     MovePass(ClusterState state, Instant now, RandomGenerator random, String origin) {
@@ -82,7 +79,7 @@ final class MovePass {
     }
 
     Decision decision() {
-        return new Decision(changeSets, wakeup, reasons);
+        return new Decision(changeSets, wakeup);
     }
 
     /** Decides on the tasks of one node. Returns whether this pass has room for another node's tasks. */
@@ -148,7 +145,6 @@ final class MovePass {
             var successor = replacements.after(service, task, now).build();
             propose(change().create(successor)
                     .update(StopFirst.waitingFor(explained(task, reason), successor.getId(), now)));
-            reasons.add(reason(service, task, "stays until its replacement is prepared elsewhere"));
             return;
         }
         var until = Timestamps.instant(task.getStopsFirstSince()).plus(TIMEOUT_FOR_PREPARATION);
@@ -175,14 +171,12 @@ final class MovePass {
                     .forEach(other -> changes.update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
         }
         propose(changes);
-        reasons.add(reason(service, task, "is moved: " + (reason.isEmpty() ? "its node is drained" : reason)));
     }
 
     private void startSuccessor(Service service, Task task) {
         int moving = underWay.computeIfAbsent(service.getId(), _ -> underWay(service));
         long parallelism = service.getSpec().getUpdate().getParallelism();
         if (parallelism != 0 && Long.compareUnsigned(moving, parallelism) >= 0) {
-            reasons.add(reason(service, task, "is moved after others of its service"));
             wakeAt(now.plus(TURN));
             return;
         }
@@ -190,7 +184,6 @@ final class MovePass {
         propose(change().create(successor.build())
                 .update(task.toBuilder().setSuccessor(successor.getId()).build()));
         underWay.put(service.getId(), moving + 1);
-        reasons.add(reason(service, task, "stays until its replacement runs elsewhere"));
     }
 
     /** Tasks of the service that are about to leave their node and have a successor already. */
@@ -285,9 +278,5 @@ final class MovePass {
 
     private void wakeAt(Instant at) {
         wakeup = wakeup.filter(at::isAfter).or(() -> Optional.of(at));
-    }
-
-    private static Reason reason(Service service, Task task, String text) {
-        return new Reason(ObjectKey.service(service.getId()), "task " + task.getId() + " " + text);
     }
 }

@@ -17,7 +17,6 @@ import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -45,9 +44,7 @@ public final class GlobalReconciler implements ControlLoop {
                 var changes = new ChangeSetBuilder(now, name());
                 global.evict(tasks, SlotTasks::alive, changes);
                 changeSets.add(changes.build());
-            } else if (isActive(global.node().orElseThrow())
-                    && !tasks.isHeld(service)
-                    && limit.births(service, 1) > 0) {
+            } else if (isActive(global.node().orElseThrow()) && !tasks.isHeld(service) && limit.births(1) > 0) {
                 var task = NewTasks.inSlot(service, Optional.of(tasks), random, now);
                 tasks.lastStarted().ifPresent(earlier -> replacements.resuming(task, service, earlier));
                 changeSets.add(new ChangeSetBuilder(now, name())
@@ -57,7 +54,7 @@ public final class GlobalReconciler implements ControlLoop {
                         .build());
             }
         });
-        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(Decision.propose(changeSets));
     }
 
     private static boolean isActive(Node node) {

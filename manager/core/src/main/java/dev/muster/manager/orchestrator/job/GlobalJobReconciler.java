@@ -15,7 +15,6 @@ import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -45,13 +44,13 @@ public final class GlobalJobReconciler implements ControlLoop {
                 global.evict(tasks, JobSlot::isActive, changes);
             } else if (NodeEligibility.takesTasks(global.node().orElseThrow())
                     && JobSlot.of(service, tasks) == JobSlot.OPEN
-                    && limit.births(service, 1) > 0) {
+                    && limit.births(1) > 0) {
                 var task = NewTasks.inSlot(service, Optional.of(SlotTasks.of(slot, all)), random, now);
                 changes.requireExists(ObjectKey.node(slot.nodeId()))
                         .create(task.setNodeId(slot.nodeId()).build());
             }
             changeSets.add(changes.build());
         });
-        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(Decision.propose(changeSets));
     }
 }

@@ -46,7 +46,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
             create(service, slots, limit, now, random, changeSets);
             removeOthers(service, slots, limit, now, changeSets);
         }
-        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(Decision.propose(changeSets));
     }
 
     /** Removes the tasks of other iterations. */
@@ -92,7 +92,7 @@ public final class ReplicatedJobReconciler implements ControlLoop {
         }
         var mode = service.getSpec().getReplicatedJob();
         long missing = Math.min(Replicas.totalCompletions(mode) - taken.size(), Replicas.maxConcurrent(mode) - active);
-        int births = missing <= 0 ? 0 : limit.births(service, missing);
+        int births = missing <= 0 ? 0 : limit.births(missing);
         var changes = new ChangeSetBuilder(now, name()).require(service);
         for (long number = 0; births > 0; number++) {
             if (!taken.contains(number)) {

@@ -74,7 +74,7 @@ public final class HistoryReconciler implements ControlLoop {
             }
         }
         changeSets.add(changes.build());
-        return new Decision(changeSets, Optional.empty(), List.of());
+        return Decision.propose(changeSets);
     }
 
     private static List<Service> services(ClusterState state, Touched touched) {

@@ -59,7 +59,7 @@ public final class RemovalReconciler implements ControlLoop {
                         .build());
             }
         }
-        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(Decision.propose(changeSets));
     }
 
     private static Collection<Service> touched(ClusterState state, Touched touched) {

@@ -14,7 +14,6 @@ import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -40,7 +39,7 @@ public final class VersionReconciler implements ControlLoop {
                 changeSets.add(new ChangeSetBuilder(now, name()).delete(object).build());
             }
         }
-        return new Decision(changeSets, Optional.empty(), List.of());
+        return Decision.propose(changeSets);
     }
 
     /** All secrets and configs or, if only tasks have changed, those that the revisions of their services name. */

@@ -42,7 +42,7 @@ public final class ReplicatedReconciler implements ControlLoop {
         for (var service : Mode.touched(state, touched, Mode.REPLICATED)) {
             reconcile(state, service, limit, now, random, changeSets);
         }
-        return limit.decided(new Decision(changeSets, Optional.empty(), List.of()));
+        return limit.decided(Decision.propose(changeSets));
     }
 
     private void reconcile(
@@ -64,7 +64,7 @@ public final class ReplicatedReconciler implements ControlLoop {
         long replicas = Mode.replicas(service);
         List<SlotTasks> surplus = List.of();
         if (Long.compareUnsigned(held.size(), replicas) < 0) {
-            int births = limit.births(service, replicas - held.size());
+            int births = limit.births(replicas - held.size());
             fill(service, held, dead, births, now, random, changeSets);
         } else if (Long.compareUnsigned(held.size(), replicas) > 0) {
             surplus = ScaleDown.byWorth(held).subList((int) replicas, held.size());

@@ -9,7 +9,6 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.loop.Reason;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.Replacements;
@@ -19,7 +18,6 @@ import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +61,6 @@ public final class RestartReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var reasons = new ArrayList<Reason>();
         var replacements = new Replacements(state, random, now);
         Optional<Instant> nextWakeup = Optional.empty();
         for (var task : candidates(state, touched, replacements)) {
@@ -78,10 +75,10 @@ public final class RestartReconciler implements ControlLoop {
             if (delayed.isPresent()) {
                 nextWakeup = nextWakeup.filter(delayed.get()::isAfter).or(() -> delayed);
             } else {
-                restart(state, service.get(), task, now, replacements, changeSets, reasons);
+                changeSets.add(restart(state, service.get(), task, now, replacements));
             }
         }
-        return new Decision(changeSets, nextWakeup, reasons);
+        return new Decision(changeSets, nextWakeup);
     }
 
     /**
@@ -141,14 +138,8 @@ public final class RestartReconciler implements ControlLoop {
                         .matches(node.orElseThrow());
     }
 
-    private static void restart(
-            ClusterState state,
-            Service service,
-            Task task,
-            Instant now,
-            Replacements replacements,
-            List<ChangeSet> changeSets,
-            List<Reason> reasons) {
+    private static ChangeSet restart(
+            ClusterState state, Service service, Task task, Instant now, Replacements replacements) {
         var policy = RestartRule.policy(service);
         var lost = comingBack(service, task, replacements);
         var earlier = lost.orElse(task);
@@ -156,9 +147,7 @@ public final class RestartReconciler implements ControlLoop {
                 && (lost.isPresent() || NodeEligibility.evicts(state.node(task.getNodeId())));
         var changes = new ChangeSetBuilder(now, "restart").update(NewTasks.desire(task, TaskState.TASK_SHUTDOWN));
         var stuck = replacements.stuckBeside(service, task);
-        if (isCoveredByAnother(state, service, task, stuck)) {
-            reasons.add(reason(service, task, "is not restarted: its slot has another task of the same version"));
-        } else if (mayRestart(service, earlier, displaced)) {
+        if (!isCoveredByAnother(state, service, task, stuck) && mayRestart(service, earlier, displaced)) {
             var delay = displaced ? Duration.ZERO : RestartRule.delay(policy);
             var replacement = replacements.after(service, earlier, now.plus(delay));
             if (!displaced && earlier.getRevision() == replacement.getRevision()) {
@@ -168,16 +157,8 @@ public final class RestartReconciler implements ControlLoop {
             replacements
                     .successors(service, task)
                     .forEach(other -> changes.update(NewTasks.desire(other, TaskState.TASK_SHUTDOWN)));
-            reasons.add(reason(
-                    service,
-                    earlier,
-                    displaced
-                            ? "is moved: its node is not available"
-                            : "is restarted after " + delay.toSeconds() + " s"));
-        } else {
-            reasons.add(reason(service, task, "is not restarted: its restart policy does not allow it"));
         }
-        changeSets.add(changes.build());
+        return changes.build();
     }
 
     /** The old task that is restarted in place of this one. */
@@ -211,9 +192,5 @@ public final class RestartReconciler implements ControlLoop {
                         || (moving
                                 ? other.getRevision() == task.getRevision()
                                 : !other.getSuccessor().isEmpty()));
-    }
-
-    private static Reason reason(Service service, Task task, String text) {
-        return new Reason(ObjectKey.service(service.getId()), "task " + task.getId() + " " + text);
     }
 }

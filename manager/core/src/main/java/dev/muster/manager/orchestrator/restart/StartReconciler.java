@@ -10,14 +10,12 @@ import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.loop.Reason;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +54,6 @@ public final class StartReconciler implements ControlLoop {
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
-        var reasons = new ArrayList<Reason>();
         @Nullable Instant wakeup = null;
         for (var task : state.tasksDesired(TaskState.TASK_READY)) {
             if (changeSets.size() == MAX_STARTS) {
@@ -76,9 +73,6 @@ public final class StartReconciler implements ControlLoop {
             var due = old.isPresent() ? Timestamps.instant(task.getStartNotBefore()) : due(state, service.get(), task);
             if (due.isAfter(now)) {
                 wakeup = wakeup == null || due.isBefore(wakeup) ? due : wakeup;
-                reasons.add(new Reason(
-                        ObjectKey.service(task.getServiceId()),
-                        "task " + task.getId() + " starts at " + due + " or before"));
                 continue;
             }
             if (old.isPresent()) {
@@ -94,7 +88,7 @@ public final class StartReconciler implements ControlLoop {
                     .update(NewTasks.desire(task, running))
                     .build());
         }
-        return new Decision(changeSets, Optional.ofNullable(wakeup), reasons);
+        return new Decision(changeSets, Optional.ofNullable(wakeup));
     }
 
     /** Whether the task is prepared, and is not left over from an update that another one has replaced. */

@@ -1,15 +1,11 @@
 package dev.muster.manager.orchestrator.slot;
 
-import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.loop.Reason;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.StateBounds;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +26,6 @@ public final class PassLimit {
 
     private final ClusterState state;
     private final Instant now;
-    private final List<Reason> reasons = new ArrayList<>();
     private int left = MAX;
     private long room = -1;
     private Optional<Instant> again = Optional.empty();
@@ -44,7 +39,7 @@ public final class PassLimit {
      * How many of a service's missing tasks may be created now. One service never gets the whole allowance, so that it
      * does not keep the others waiting.
      */
-    public int births(Service service, long missing) {
+    public int births(long missing) {
         if (missing == 0) {
             return 0;
         }
@@ -53,10 +48,6 @@ public final class PassLimit {
         }
         if (room == 0) {
             again(now.plus(FULL_PAUSE));
-            reasons.add(new Reason(
-                    ObjectKey.service(service.getId()),
-                    "tasks are missing, and the cluster's state has no room for them: scale services down, or start the"
-                            + " daemons of managers with a larger MUSTER_HEAP"));
             return 0;
         }
         int births = (int) Math.min(room, share(missing));
@@ -71,11 +62,7 @@ public final class PassLimit {
 
     /** The decision, with an immediate wakeup if work was left over. */
     public Decision decided(Decision decision) {
-        var whole = decision;
-        for (var reason : reasons) {
-            whole = whole.with(reason);
-        }
-        return again.map(whole::orWakeAt).orElse(whole);
+        return again.map(decision::orWakeAt).orElse(decision);
     }
 
     private int share(long wanted) {

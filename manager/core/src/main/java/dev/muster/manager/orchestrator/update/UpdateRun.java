@@ -11,14 +11,12 @@ import dev.muster.api.UpdateProgress;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.loop.Decision;
-import dev.muster.manager.loop.Reason;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.update.SlotProgress.Stage;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -190,11 +188,6 @@ final class UpdateRun {
             var tasks = Objects.requireNonNull(slots.get(slot));
             var task = state.task(progress.taskId());
             task.ifPresent(noted -> changes.note(slot, noted, progress.mark()));
-            if (progress.stage() == Stage.WAITING) {
-                decision = decision.with(new Reason(
-                        ObjectKey.service(service.getId()),
-                        "the update waits for task " + progress.taskId() + " to run"));
-            }
             if (proven && progress.placeless() && progress.alone()) {
                 // An old task that waits for a node as well is needed only until the new version runs somewhere.
                 task.ifPresent(waiting -> changes.stopOthers(tasks, waiting));
