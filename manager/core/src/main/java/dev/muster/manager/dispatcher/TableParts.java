@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,9 @@ final class TableParts {
      */
     TableParts with(Collection<ItemKey> changed, PersistentMap<ItemKey, AssignmentChange> rows) {
         var next = parts;
-        for (var key : changed) {
+        var left = new TreeSet<>(changed);
+        while (!left.isEmpty()) {
+            var key = left.removeFirst();
             var before = next.headMap(key);
             var behind = next.tailMap(key).minus(key);
             var from = before.isEmpty() ? START : before.lastKey();
@@ -65,6 +68,8 @@ final class TableParts {
                     next.minus(from).minus(key),
                     from,
                     behind.isEmpty() ? affected : affected.headMap(behind.firstKey()));
+            // The new parts already have the other changes in their range.
+            (behind.isEmpty() ? left : left.headSet(behind.firstKey())).clear();
         }
         return new TableParts(next);
     }
