@@ -3,6 +3,7 @@ package dev.muster.manager.loop;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.api.ChangeSet;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
@@ -92,6 +93,11 @@ public final class LoopDriver implements AutoCloseable {
 
     /** One pass, due or not. A failure is logged and the pass is retried later; errors of the JVM are thrown. */
     public void pass() {
+        propose(decide());
+    }
+
+    /** The first half of a pass, which never blocks. Its result must go to {@link #propose}. */
+    public List<ChangeSet> decide() {
         updates.poll().ifPresent(update -> unsettled = unsettled.and(update.touched()));
         var now = clock.instant();
         if (wakeup.filter(at -> !at.isAfter(now)).isPresent()) {
@@ -101,20 +107,34 @@ public final class LoopDriver implements AutoCloseable {
             var decision = loop.decide(updates.seen(), now, random, unsettled);
             wakeup = unsettled.everything() ? decision.nextWakeup() : Decision.earlier(wakeup, decision.nextWakeup());
             if (decision.changeSets().isEmpty()) {
-                settled();
-            } else {
-                settle(proposer.propose(decision.changeSets()));
+                settle(List.of());
             }
-            errors = Backoff.NONE;
+            return decision.changeSets();
         } catch (RuntimeException e) {
-            // Log only the first of consecutive failures: the same bug would otherwise fill the log.
-            if (errors.failures() == 0) {
-                LOG.log(ERROR, "loop " + loop.name() + " failed; it is tried again, later each time", e);
-            }
-            errors = errors.after();
-            unsettled = Touched.EVERYTHING;
-            notBefore = now.plus(errors.pause());
+            failed(e);
+            return List.of();
         }
+    }
+
+    /** The second half of a pass: waits for the outcome of the change sets, if there are any. */
+    public void propose(List<ChangeSet> changeSets) {
+        try {
+            if (!changeSets.isEmpty()) {
+                settle(proposer.propose(changeSets));
+            }
+        } catch (RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void failed(RuntimeException e) {
+        // Log only the first of consecutive failures: the same bug would otherwise fill the log.
+        if (errors.failures() == 0) {
+            LOG.log(ERROR, "loop " + loop.name() + " failed; it is tried again, later each time", e);
+        }
+        errors = errors.after();
+        unsettled = Touched.EVERYTHING;
+        notBefore = clock.instant().plus(errors.pause());
     }
 
     @Override
@@ -123,9 +143,11 @@ public final class LoopDriver implements AutoCloseable {
     }
 
     private void settle(List<ProposalResult> results) {
+        errors = Backoff.NONE;
         var failed = results.stream().filter(result -> !result.accepted()).toList();
         if (failed.isEmpty()) {
-            settled();
+            unsettled = Touched.NOTHING;
+            rejections = Backoff.NONE;
             return;
         }
         rejections = rejections.after();
@@ -143,10 +165,5 @@ public final class LoopDriver implements AutoCloseable {
                     rejections.failures(),
                     failed.getFirst().message());
         }
-    }
-
-    private void settled() {
-        unsettled = Touched.NOTHING;
-        rejections = Backoff.NONE;
     }
 }

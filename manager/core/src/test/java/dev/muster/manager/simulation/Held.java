@@ -18,13 +18,19 @@ import java.util.function.ToLongFunction;
  * the other did not end in time.
  */
 public final class Held {
-    private Held() {}
+    private final ClusterState state;
+    private final Collection<List<Task>> lines;
+
+    public Held(ClusterState state, String nodeId) {
+        this.state = state;
+        this.lines = lines(state, nodeId);
+    }
 
     /** The sum of a reservation on the node. */
-    public static long sum(ClusterState state, String nodeId, ToLongFunction<Resources> amount) {
+    public long sum(ToLongFunction<Resources> amount) {
         ToLongFunction<Task> reserved = task ->
                 amount.applyAsLong(state.revision(task).getTask().getResources().getReservations());
-        return lines(state, nodeId).stream()
+        return lines.stream()
                 .mapToLong(tasks -> Math.max(
                         tasks.stream()
                                 .filter(task -> !shares(task, tasks))
@@ -35,9 +41,9 @@ public final class Held {
     }
 
     /** The tasks that hold an exclusive resource. */
-    public static List<Task> alone(ClusterState state, String nodeId) {
+    public List<Task> alone() {
         var alone = new ArrayList<Task>();
-        for (var tasks : lines(state, nodeId)) {
+        for (var tasks : lines) {
             var started = tasks.stream().filter(task -> !shares(task, tasks)).toList();
             alone.addAll(started.isEmpty() ? tasks.subList(0, 1) : started);
         }

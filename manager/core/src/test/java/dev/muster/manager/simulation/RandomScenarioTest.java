@@ -156,7 +156,7 @@ class RandomScenarioTest {
         for (var node : state.nodes().values()) {
             node.getAttachmentsList()
                     .forEach(attached -> unique(addresses, attached.getNetworkId(), attached.getAddress()));
-            assertThat(Held.sum(state, node.getId(), Resources::getMemoryBytes))
+            assertThat(new Held(state, node.getId()).sum(Resources::getMemoryBytes))
                     .as("reserved on %s", node.getId())
                     .isLessThanOrEqualTo(node.getDescription().getResources().getMemoryBytes());
         }

@@ -96,10 +96,13 @@ final class Host {
 
     /** Runs something that may wait. */
     void fork(String what, Runnable body) {
-        after(Duration.ZERO, () -> {
-            running.removeIf(Fibers.Fiber::ended);
-            running.add(fibers.start(name + " " + what, body));
-        });
+        after(Duration.ZERO, () -> forkNow(what, body));
+    }
+
+    /** The same without a delay. Not from inside a fiber. */
+    void forkNow(String what, Runnable body) {
+        running.removeIf(Fibers.Fiber::ended);
+        running.add(fibers.start(name + " " + what, body));
     }
 
     private void run(long asked, Runnable action) {

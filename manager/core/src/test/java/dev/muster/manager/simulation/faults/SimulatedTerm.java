@@ -193,11 +193,25 @@ final class SimulatedTerm {
                 return;
             }
             busy = true;
-            host.fork(driver.loop().name(), () -> {
-                driver.pass();
-                busy = false;
-                host.after(Duration.ZERO, this::plan);
-            });
+            host.after(Duration.ZERO, this::pass);
+        }
+
+        /** Most passes propose nothing, and need no fiber. */
+        private void pass() {
+            var changeSets = driver.decide();
+            if (changeSets.isEmpty()) {
+                passed();
+            } else {
+                host.forkNow(driver.loop().name(), () -> {
+                    driver.propose(changeSets);
+                    passed();
+                });
+            }
+        }
+
+        private void passed() {
+            busy = false;
+            host.after(Duration.ZERO, this::plan);
         }
 
         private Duration untilWall(Instant at) {

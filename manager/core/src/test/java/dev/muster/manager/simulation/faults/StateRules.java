@@ -2,6 +2,7 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.Kind;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Resources;
@@ -15,6 +16,8 @@ import dev.muster.manager.simulation.Held;
 import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -26,20 +29,40 @@ final class StateRules implements History.Observer {
             return;
         }
         var after = step.state();
-        for (var id : step.touched().ids(Kind.KIND_TASK)) {
+        var touched = step.touched();
+        boolean addressesTaken = touched.touches(Kind.KIND_SERVICE) || touched.touches(Kind.KIND_NODE);
+        for (var id : touched.ids(Kind.KIND_TASK)) {
             var earlier = before.task(id);
             var later = after.task(id);
             if (earlier.isPresent() && later.isPresent()) {
                 forward(earlier.get(), later.get());
             }
+            addressesTaken |= !heldAddresses(earlier).containsAll(heldAddresses(later));
         }
-        for (var id : step.touched().services()) {
+        for (var id : touched.services()) {
             after.service(id).ifPresent(service -> slots(after, service));
         }
-        addresses(after);
-        ports(after);
-        reservations(after);
-        after.nodes().values().forEach(node -> generic(after, node));
+        // The rules held before this step, so only what it changed can break them.
+        if (addressesTaken) {
+            addresses(after);
+        }
+        if (touched.touches(Kind.KIND_SERVICE)) {
+            ingressPorts(after);
+        }
+        for (var id : touched.touches(Kind.KIND_REVISION) ? after.nodes().keySet() : touched.nodes()) {
+            after.node(id).ifPresent(node -> {
+                var held = new Held(after, id);
+                hostPorts(after, held);
+                reservations(node, held);
+                generic(node, held);
+            });
+        }
+    }
+
+    private static List<NetworkAttachment> heldAddresses(Optional<Task> task) {
+        return task.filter(found -> !TaskStates.ended(found))
+                .map(Task::getNetworksList)
+                .orElse(List.of());
     }
 
     private static void forward(Task before, Task after) {
@@ -123,7 +146,7 @@ final class StateRules implements History.Observer {
         }
     }
 
-    private static void ports(ClusterState state) {
+    private static void ingressPorts(ClusterState state) {
         var published = new HashSet<String>();
         for (var service : state.services().values()) {
             if (service.getPendingDelete()) {
@@ -136,30 +159,29 @@ final class StateRules implements History.Observer {
                 }
             }
         }
+    }
+
+    private static void hostPorts(ClusterState state, Held held) {
         var onHosts = new HashSet<String>();
-        for (var node : state.nodes().keySet()) {
-            for (var task : Held.alone(state, node)) {
-                for (var port : state.revision(task).getEndpoint().getPortsList()) {
-                    if (port.getPublishMode() == PublishMode.PUBLISH_HOST
-                            && port.getPublishedPort() != 0
-                            && !onHosts.add(task.getNodeId() + " " + port.getPublishedPort())) {
-                        throw new Violation(
-                                Rule.PORTS,
-                                "port " + port.getPublishedPort() + " of " + task.getNodeId() + " is taken twice");
-                    }
+        for (var task : held.alone()) {
+            for (var port : state.revision(task).getEndpoint().getPortsList()) {
+                if (port.getPublishMode() == PublishMode.PUBLISH_HOST
+                        && port.getPublishedPort() != 0
+                        && !onHosts.add(task.getNodeId() + " " + port.getPublishedPort())) {
+                    throw new Violation(
+                            Rule.PORTS,
+                            "port " + port.getPublishedPort() + " of " + task.getNodeId() + " is taken twice");
                 }
             }
         }
     }
 
-    private static void reservations(ClusterState state) {
-        for (var node : state.nodes().values()) {
-            var there = node.getDescription().getResources();
-            long memory = Held.sum(state, node.getId(), Resources::getMemoryBytes);
-            atMost(Rule.MEMORY, memory, there.getMemoryBytes(), "bytes", node);
-            long cpus = Held.sum(state, node.getId(), Resources::getNanoCpus);
-            atMost(Rule.CPUS, cpus, there.getNanoCpus(), "billionths of a cpu", node);
-        }
+    private static void reservations(Node node, Held held) {
+        var there = node.getDescription().getResources();
+        long memory = held.sum(Resources::getMemoryBytes);
+        atMost(Rule.MEMORY, memory, there.getMemoryBytes(), "bytes", node);
+        long cpus = held.sum(Resources::getNanoCpus);
+        atMost(Rule.CPUS, cpus, there.getNanoCpus(), "billionths of a cpu", node);
     }
 
     private static void atMost(Rule rule, long held, long there, String what, Node node) {
@@ -168,10 +190,10 @@ final class StateRules implements History.Observer {
         }
     }
 
-    private static void generic(ClusterState state, Node node) {
+    private static void generic(Node node, Held onNode) {
         var counts = new TreeMap<String, Long>();
         var names = new HashSet<GenericResource>();
-        for (var task : Held.alone(state, node.getId())) {
+        for (var task : onNode.alone()) {
             for (var held : task.getAssignedResourcesList()) {
                 if (held.hasDiscrete()) {
                     counts.merge(held.getKind(), held.getDiscrete(), Long::sum);
