@@ -7,7 +7,6 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A stream that can be ended from outside while its service is still using it. To the service it looks as if the client
@@ -15,7 +14,6 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class CancellableCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Optional<PeerIdentity> caller;
-    private final ReentrantLock lock = new ReentrantLock();
     private boolean closed;
     private volatile boolean cut;
 
@@ -33,15 +31,10 @@ final class CancellableCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     }
 
     /** Ends the stream and tells the client why. Later messages in both directions are dropped. */
-    void cut(Status why) {
-        lock.lock();
-        try {
-            if (!closed && !cut) {
-                cut = true;
-                super.close(why, new Metadata());
-            }
-        } finally {
-            lock.unlock();
+    synchronized void cut(Status why) {
+        if (!closed && !cut) {
+            cut = true;
+            super.close(why, new Metadata());
         }
     }
 
@@ -68,14 +61,9 @@ final class CancellableCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         });
     }
 
-    private void unlessCut(Runnable step) {
-        lock.lock();
-        try {
-            if (!cut) {
-                step.run();
-            }
-        } finally {
-            lock.unlock();
+    private synchronized void unlessCut(Runnable step) {
+        if (!cut) {
+            step.run();
         }
     }
 

@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -59,9 +58,7 @@ final class Dispatcher implements AutoCloseable {
     private final StopOrder stops = new StopOrder();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Guards what follows, and the random source. */
-    private final ReentrantLock lock = new ReentrantLock();
-
+    // This object's lock guards what follows, and the random source.
     private final Map<String, AgentSession> sessions = new TreeMap<>();
 
     private final SessionUpdates news = new SessionUpdates();
@@ -169,8 +166,7 @@ final class Dispatcher implements AutoCloseable {
         require(nodeReports
                 .ready(nodeId, request.getDescription(), dataPathAddress)
                 .orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
-        lock.lock();
-        try {
+        synchronized (this) {
             if (isClosed()) {
                 throw DispatcherStatus.notLeader(leader.get());
             }
@@ -180,24 +176,17 @@ final class Dispatcher implements AutoCloseable {
             news.greet(session, states.current());
             LOG.log(INFO, "node {0} registered from {1}", nodeId, dataPathAddress);
             return session;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** The node's session, if it has this id. */
-    AgentSession session(String nodeId, String sessionId) {
-        lock.lock();
-        try {
-            if (isClosed()) {
-                throw DispatcherStatus.notLeader(leader.get());
-            }
-            return Optional.ofNullable(sessions.get(nodeId))
-                    .filter(session -> session.id().equals(sessionId))
-                    .orElseThrow(() -> DispatcherStatus.unknownSession(sessionId));
-        } finally {
-            lock.unlock();
+    synchronized AgentSession session(String nodeId, String sessionId) {
+        if (isClosed()) {
+            throw DispatcherStatus.notLeader(leader.get());
         }
+        return Optional.ofNullable(sessions.get(nodeId))
+                .filter(session -> session.id().equals(sessionId))
+                .orElseThrow(() -> DispatcherStatus.unknownSession(sessionId));
     }
 
     /** Records a heartbeat. Returns the time until the node is to send the next one. */
@@ -205,12 +194,9 @@ final class Dispatcher implements AutoCloseable {
         var session = session(nodeId, sessionId);
         var state = states.current();
         presence.lives(session.nodeId(), state);
-        lock.lock();
-        try {
+        synchronized (this) {
             double factor = 1 + JITTER * (2 * random.nextDouble() - 1);
             return Duration.ofNanos((long) (SessionMessages.period(state).toNanos() * factor));
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -218,14 +204,9 @@ final class Dispatcher implements AutoCloseable {
      * Opens the session's stream of assignments at the latest state that the updates have reached. The agent already
      * has the known tables.
      */
-    AssignmentFeed openFeed(AgentSession session, List<KnownTable> known) {
-        lock.lock();
-        try {
-            return session.openFeed(() -> new AssignmentFeed(session.nodeId(), known, tables, stops, generations))
-                    .orElseThrow(session::endOfStream);
-        } finally {
-            lock.unlock();
-        }
+    synchronized AssignmentFeed openFeed(AgentSession session, List<KnownTable> known) {
+        return session.openFeed(() -> new AssignmentFeed(session.nodeId(), known, tables, stops, generations))
+                .orElseThrow(session::endOfStream);
     }
 
     void acknowledge(AssignmentFeed feed, Generation applied) {
@@ -236,11 +217,8 @@ final class Dispatcher implements AutoCloseable {
     /** Releases the stops that all nodes have confirmed, or that have waited long enough. */
     void letStopsGo() {
         for (var nodeId : stops.release(nanoTime.getAsLong())) {
-            lock.lock();
-            try {
+            synchronized (this) {
                 feed(nodeId).ifPresent(AssignmentFeed::markNodeItems);
-            } finally {
-                lock.unlock();
             }
         }
     }
@@ -274,12 +252,9 @@ final class Dispatcher implements AutoCloseable {
     public void close() {
         closed.countDown();
         var ended = new ArrayList<AgentSession>();
-        lock.lock();
-        try {
+        synchronized (this) {
             ended.addAll(sessions.values());
             sessions.clear();
-        } finally {
-            lock.unlock();
         }
         ended.forEach(session -> session.end(DispatcherStatus.notLeader(leader.get())));
         updates.close();
@@ -289,20 +264,14 @@ final class Dispatcher implements AutoCloseable {
         return closed.getCount() == 0;
     }
 
-    private NetworkTables tables() {
-        lock.lock();
-        try {
-            return tables;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized NetworkTables tables() {
+        return tables;
     }
 
     private void deliver(ClusterStates.Update update) {
         var changes = TableChanges.of(update);
         var next = tables().after(update, changes);
-        lock.lock();
-        try {
+        synchronized (this) {
             tables = next;
             var asked = stops.begin(update, this::feed, nanoTime.getAsLong());
             if (changes.everything()) {
@@ -314,8 +283,6 @@ final class Dispatcher implements AutoCloseable {
                 feedsBehind = true;
             }
             news.tell(sessions, update);
-        } finally {
-            lock.unlock();
         }
         if (update.touched().everything()) {
             sessionIds().stream()
@@ -331,15 +298,12 @@ final class Dispatcher implements AutoCloseable {
     /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. */
     private void moveFeedsOn() {
         long now = nanoTime.getAsLong();
-        lock.lock();
-        try {
+        synchronized (this) {
             if (feedsBehind && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
                 feeds().forEach(feed -> feed.mark(tables, TableChanges.NONE));
                 feedsBehind = false;
                 feedsMovedNanos = now;
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -356,13 +320,8 @@ final class Dispatcher implements AutoCloseable {
         return Optional.ofNullable(sessions.get(nodeId)).flatMap(AgentSession::feed);
     }
 
-    List<String> sessionIds() {
-        lock.lock();
-        try {
-            return List.copyOf(sessions.keySet());
-        } finally {
-            lock.unlock();
-        }
+    synchronized List<String> sessionIds() {
+        return List.copyOf(sessions.keySet());
     }
 
     private void removed(String nodeId) {
@@ -371,13 +330,8 @@ final class Dispatcher implements AutoCloseable {
         LOG.log(INFO, "node {0} was removed", nodeId);
     }
 
-    private void endSession(String nodeId, StatusRuntimeException status) {
-        lock.lock();
-        try {
-            Optional.ofNullable(sessions.remove(nodeId)).ifPresent(session -> session.end(status));
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void endSession(String nodeId, StatusRuntimeException status) {
+        Optional.ofNullable(sessions.remove(nodeId)).ifPresent(session -> session.end(status));
     }
 
     private Node requireNode(String nodeId) {

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,7 +18,6 @@ final class Heartbeats {
     /** The longest planned sleep between two checks. A longer one means that the process stood still. */
     static final Duration MAX_REST = Duration.ofSeconds(1);
 
-    private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Life> lives = new HashMap<>();
     private final LongSupplier nanoTime;
     private long restingSinceNanos;
@@ -55,14 +53,9 @@ final class Heartbeats {
     }
 
     /** Gives a silent node more time, unless it has been heard meanwhile. */
-    void expectUnlessHeard(String nodeId, Duration within) {
-        lock.lock();
-        try {
-            if (!lives.containsKey(nodeId)) {
-                expect(nodeId, within);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void expectUnlessHeard(String nodeId, Duration within) {
+        if (!lives.containsKey(nodeId)) {
+            expect(nodeId, within);
         }
     }
 
@@ -71,40 +64,24 @@ final class Heartbeats {
         put(nodeId, timeToLive, true);
     }
 
-    void forget(String nodeId) {
-        lock.lock();
-        try {
-            lives.remove(nodeId);
-        } finally {
-            lock.unlock();
-        }
+    synchronized void forget(String nodeId) {
+        lives.remove(nodeId);
     }
 
-    boolean alive(String nodeId) {
-        lock.lock();
-        try {
-            return lives.containsKey(nodeId);
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean alive(String nodeId) {
+        return lives.containsKey(nodeId);
     }
 
-    boolean registered(String nodeId) {
-        lock.lock();
-        try {
-            var life = lives.get(nodeId);
-            return life != null && life.registered();
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean registered(String nodeId) {
+        var life = lives.get(nodeId);
+        return life != null && life.registered();
     }
 
     /** Removes and returns the nodes whose deadline has passed. */
     List<Silent> takeSilent() {
         long now = nanoTime.getAsLong();
         var silent = new ArrayList<Silent>();
-        lock.lock();
-        try {
+        synchronized (this) {
             long stoodStill = now - restingSinceNanos - MAX_REST.toNanos();
             if (stoodStill > 0) {
                 lives.replaceAll((_, life) -> life.later(stoodStill, now));
@@ -116,43 +93,30 @@ final class Heartbeats {
                 }
                 return over;
             });
-        } finally {
-            lock.unlock();
         }
         silent.sort(Comparator.comparing(Silent::nodeId));
         return silent;
     }
 
     /** Notes that a check, and all work that followed from it, is finished. */
-    void rest() {
-        lock.lock();
-        try {
-            restingSinceNanos = nanoTime.getAsLong();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void rest() {
+        restingSinceNanos = nanoTime.getAsLong();
     }
 
     /** The time until the earliest deadline. */
     Optional<Duration> untilNextDeadline() {
         long now = nanoTime.getAsLong();
-        lock.lock();
-        try {
+        synchronized (this) {
             return lives.values().stream()
                     .map(life -> Duration.ofNanos(Math.max(0, life.deadlineNanos() - now)))
                     .min(Comparator.naturalOrder());
-        } finally {
-            lock.unlock();
         }
     }
 
     private void put(String nodeId, Duration timeToLive, boolean registered) {
         long nanos = timeToLive.toNanos();
-        lock.lock();
-        try {
+        synchronized (this) {
             lives.put(nodeId, new Life(nanoTime.getAsLong() + nanos, nanos, registered));
-        } finally {
-            lock.unlock();
         }
     }
 }

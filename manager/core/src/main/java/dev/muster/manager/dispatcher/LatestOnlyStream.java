@@ -2,12 +2,10 @@ package dev.muster.manager.dispatcher;
 
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** A stream on which only the newest message counts: a slow reader misses the ones between. Any thread. */
 final class LatestOnlyStream<T> {
-    private final ReentrantLock lock = new ReentrantLock();
     private final ServerCallStreamObserver<T> stream;
     private @Nullable T waiting;
     private @Nullable T last;
@@ -29,39 +27,26 @@ final class LatestOnlyStream<T> {
 
     /** Sends the message, now or when the stream can take it, unless it equals the previous one. */
     void offer(T message) {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (!message.equals(last)) {
                 last = message;
                 waiting = message;
             }
-        } finally {
-            lock.unlock();
         }
         flush();
     }
 
-    void end(StatusRuntimeException status) {
-        lock.lock();
-        try {
-            if (!ended) {
-                ended = true;
-                stream.onError(status);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void end(StatusRuntimeException status) {
+        if (!ended) {
+            ended = true;
+            stream.onError(status);
         }
     }
 
-    private void flush() {
-        lock.lock();
-        try {
-            if (waiting != null && !ended && stream.isReady()) {
-                stream.onNext(waiting);
-                waiting = null;
-            }
-        } finally {
-            lock.unlock();
+    private synchronized void flush() {
+        if (waiting != null && !ended && stream.isReady()) {
+            stream.onNext(waiting);
+            waiting = null;
         }
     }
 
@@ -71,12 +56,9 @@ final class LatestOnlyStream<T> {
      */
     void whenAbandoned(Runnable action) {
         boolean already;
-        lock.lock();
-        try {
+        synchronized (this) {
             already = abandoned;
             whenAbandoned = action;
-        } finally {
-            lock.unlock();
         }
         if (already) {
             action.run();
@@ -85,16 +67,13 @@ final class LatestOnlyStream<T> {
 
     private void abandon() {
         Runnable action;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (ended) {
                 return;
             }
             ended = true;
             abandoned = true;
             action = whenAbandoned;
-        } finally {
-            lock.unlock();
         }
         action.run();
     }

@@ -6,7 +6,6 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.PersistentMap;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A cache of the networks' whole tables at one state, for nodes that enter those networks. Each table is built on first
@@ -15,9 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class NetworkTables {
     private final ClusterState state;
-    private final ReentrantLock lock = new ReentrantLock();
 
-    /** Guarded by the lock. */
+    /** Guarded by this. */
     private PersistentMap<String, NetworkTable> made;
 
     NetworkTables(ClusterState state) {
@@ -33,16 +31,11 @@ final class NetworkTables {
         return state;
     }
 
-    NetworkTable of(String networkId) {
-        lock.lock();
-        try {
-            var known = made.get(networkId);
-            var table = known == null ? make(networkId) : known;
-            made = made.plus(networkId, table);
-            return table;
-        } finally {
-            lock.unlock();
-        }
+    synchronized NetworkTable of(String networkId) {
+        var known = made.get(networkId);
+        var table = known == null ? make(networkId) : known;
+        made = made.plus(networkId, table);
+        return table;
     }
 
     /** The tables of the state after the update, which must start at this state. */
@@ -59,13 +52,8 @@ final class NetworkTables {
         return new NetworkTables(update.after(), next);
     }
 
-    private PersistentMap<String, NetworkTable> made() {
-        lock.lock();
-        try {
-            return made;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized PersistentMap<String, NetworkTable> made() {
+        return made;
     }
 
     private NetworkTable make(String networkId) {

@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,7 +16,6 @@ final class RegistrationLimit {
 
     static final Duration WINDOW = Duration.ofSeconds(8);
 
-    private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Deque<Long>> recent = new HashMap<>();
     private final LongSupplier nanoTime;
     private long sweptNanos;
@@ -30,8 +28,7 @@ final class RegistrationLimit {
     /** Whether the node may register now; counts it if so. */
     boolean admit(String nodeId) {
         long now = nanoTime.getAsLong();
-        lock.lock();
-        try {
+        synchronized (this) {
             // Not on every call: all nodes register at the same time after a change of leader.
             if (now - sweptNanos >= WINDOW.toNanos()) {
                 recent.values().removeIf(times -> now - times.getLast() >= WINDOW.toNanos());
@@ -46,8 +43,6 @@ final class RegistrationLimit {
             }
             times.addLast(now);
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
@@ -37,7 +36,6 @@ final class StopOrder {
         boolean confirmed(long version);
     }
 
-    private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Stop> stops = new ConcurrentHashMap<>();
 
     /**
@@ -100,8 +98,7 @@ final class StopOrder {
         }
         var asked = new TreeSet<String>();
         long deadline = nowNanos + BOUND.toNanos();
-        lock.lock();
-        try {
+        synchronized (this) {
             freeStopped(update);
             var barriers = new HashMap<String, Barrier>();
             Function<String, Barrier> barrier =
@@ -124,8 +121,6 @@ final class StopOrder {
                     byDeadline.add(stop);
                 }
             }
-        } finally {
-            lock.unlock();
         }
         return asked;
     }
@@ -135,8 +130,7 @@ final class StopOrder {
         if (stops.isEmpty()) {
             return;
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             var open = unconfirmed.get(listener);
             if (open == null) {
                 return;
@@ -150,8 +144,6 @@ final class StopOrder {
             if (open.isEmpty()) {
                 unconfirmed.remove(listener);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -165,8 +157,7 @@ final class StopOrder {
             return Set.of();
         }
         var nodes = new TreeSet<String>();
-        lock.lock();
-        try {
+        synchronized (this) {
             while (!byDeadline.isEmpty() && byDeadline.getFirst().deadlineNanos - nowNanos <= 0) {
                 free.add(byDeadline.removeFirst());
             }
@@ -180,24 +171,17 @@ final class StopOrder {
                 byDeadline.clear();
                 unconfirmed.clear();
             }
-        } finally {
-            lock.unlock();
         }
         return nodes;
     }
 
     /** The time until the next stop is released by its timeout; empty if none is held. */
-    Optional<Duration> untilNextDeadline(long nowNanos) {
-        lock.lock();
-        try {
-            while (!byDeadline.isEmpty() && stops.get(byDeadline.getFirst().taskId) != byDeadline.getFirst()) {
-                byDeadline.removeFirst();
-            }
-            return Optional.ofNullable(byDeadline.peekFirst())
-                    .map(stop -> Duration.ofNanos(Math.max(0, stop.deadlineNanos - nowNanos)));
-        } finally {
-            lock.unlock();
+    synchronized Optional<Duration> untilNextDeadline(long nowNanos) {
+        while (!byDeadline.isEmpty() && stops.get(byDeadline.getFirst().taskId) != byDeadline.getFirst()) {
+            byDeadline.removeFirst();
         }
+        return Optional.ofNullable(byDeadline.peekFirst())
+                .map(stop -> Duration.ofNanos(Math.max(0, stop.deadlineNanos - nowNanos)));
     }
 
     /** Under the lock. */

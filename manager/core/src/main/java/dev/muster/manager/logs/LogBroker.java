@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,6 @@ public final class LogBroker {
     private final ClusterStates states;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
-    private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, AgentLink> agents = new HashMap<>();
     private final Map<String, LogSubscription> subscriptions = new HashMap<>();
     private @Nullable LeaderTerm term;
@@ -45,11 +43,8 @@ public final class LogBroker {
 
     /** Serves as long as this leadership lasts. Call it while the term is being set up. */
     public void begin(LeaderTerm leadership) {
-        lock.lock();
-        try {
+        synchronized (this) {
             term = leadership;
-        } finally {
-            lock.unlock();
         }
         leadership.own(() -> end(leadership));
     }
@@ -86,16 +81,13 @@ public final class LogBroker {
     void connect(String nodeId, AgentLink link) {
         List<LogSubscription> readers;
         AgentLink earlier;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (term == null) {
                 link.end("this manager is not the leader");
                 return;
             }
             earlier = agents.put(nodeId, link);
             readers = List.copyOf(subscriptions.values());
-        } finally {
-            lock.unlock();
         }
         if (earlier != null) {
             earlier.end("node " + nodeId + " has opened another stream of subscriptions");
@@ -103,14 +95,9 @@ public final class LogBroker {
         readers.forEach(reader -> reader.add(new NodeFeed.Changed()));
     }
 
-    void disconnect(String nodeId, AgentLink link) {
-        lock.lock();
-        try {
-            if (agents.remove(nodeId, link)) {
-                subscriptions.values().forEach(reader -> reader.add(new NodeFeed.Changed()));
-            }
-        } finally {
-            lock.unlock();
+    synchronized void disconnect(String nodeId, AgentLink link) {
+        if (agents.remove(nodeId, link)) {
+            subscriptions.values().forEach(reader -> reader.add(new NodeFeed.Changed()));
         }
     }
 
@@ -121,29 +108,18 @@ public final class LogBroker {
         return agent.isPresent();
     }
 
-    Optional<AgentLink> agent(String nodeId) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(agents.get(nodeId));
-        } finally {
-            lock.unlock();
-        }
+    synchronized Optional<AgentLink> agent(String nodeId) {
+        return Optional.ofNullable(agents.get(nodeId));
     }
 
     /** The subscription with this id; empty if its reader has finished. */
-    Optional<LogSubscription> subscription(String id) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(subscriptions.get(id));
-        } finally {
-            lock.unlock();
-        }
+    synchronized Optional<LogSubscription> subscription(String id) {
+        return Optional.ofNullable(subscriptions.get(id));
     }
 
     private void end(LeaderTerm leadership) {
         var links = new ArrayList<AgentLink>();
-        lock.lock();
-        try {
+        synchronized (this) {
             if (term != leadership) {
                 return;
             }
@@ -151,44 +127,27 @@ public final class LogBroker {
             links.addAll(agents.values());
             agents.clear();
             subscriptions.values().forEach(LogSubscription::end);
-        } finally {
-            lock.unlock();
         }
         links.forEach(link -> link.end("this manager is not the leader"));
     }
 
     /** Returns the reason why the subscription is refused; empty if it was added. */
-    private Optional<String> add(LogSubscription subscription) {
-        lock.lock();
-        try {
-            if (term == null) {
-                return Optional.of("no logs: this manager is not the leader");
-            }
-            if (subscriptions.size() >= MAX_READERS) {
-                return Optional.of("no logs: " + MAX_READERS + " other clients are reading logs; try again later");
-            }
-            subscriptions.put(subscription.id(), subscription);
-            return Optional.empty();
-        } finally {
-            lock.unlock();
+    private synchronized Optional<String> add(LogSubscription subscription) {
+        if (term == null) {
+            return Optional.of("no logs: this manager is not the leader");
         }
+        if (subscriptions.size() >= MAX_READERS) {
+            return Optional.of("no logs: " + MAX_READERS + " other clients are reading logs; try again later");
+        }
+        subscriptions.put(subscription.id(), subscription);
+        return Optional.empty();
     }
 
-    private void remove(LogSubscription subscription) {
-        lock.lock();
-        try {
-            subscriptions.remove(subscription.id());
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void remove(LogSubscription subscription) {
+        subscriptions.remove(subscription.id());
     }
 
-    private String newId() {
-        lock.lock();
-        try {
-            return Ids.create(random);
-        } finally {
-            lock.unlock();
-        }
+    private synchronized String newId() {
+        return Ids.create(random);
     }
 }

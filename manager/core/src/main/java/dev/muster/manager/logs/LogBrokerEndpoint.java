@@ -9,7 +9,6 @@ import dev.muster.pki.Caller;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 
 /**
@@ -54,7 +53,6 @@ public final class LogBrokerEndpoint extends LogBrokerGrpc.LogBrokerImplBase {
 
     /** An agent's stream of subscriptions. Its messages are few and small, so they are sent without flow control. */
     private static final class StreamLink implements AgentLink {
-        private final ReentrantLock lock = new ReentrantLock();
         private final ServerCallStreamObserver<SubscriptionMessage> stream;
         private boolean ended;
 
@@ -63,38 +61,23 @@ public final class LogBrokerEndpoint extends LogBrokerGrpc.LogBrokerImplBase {
         }
 
         @Override
-        public void send(SubscriptionMessage message) {
-            lock.lock();
-            try {
-                if (!ended) {
-                    stream.onNext(message);
-                }
-            } finally {
-                lock.unlock();
+        public synchronized void send(SubscriptionMessage message) {
+            if (!ended) {
+                stream.onNext(message);
             }
         }
 
         @Override
-        public void end(String why) {
-            lock.lock();
-            try {
-                if (!ended) {
-                    ended = true;
-                    // The same status that the dispatcher uses for "register again".
-                    stream.onError(Status.ABORTED.withDescription(why).asRuntimeException());
-                }
-            } finally {
-                lock.unlock();
+        public synchronized void end(String why) {
+            if (!ended) {
+                ended = true;
+                // The same status that the dispatcher uses for "register again".
+                stream.onError(Status.ABORTED.withDescription(why).asRuntimeException());
             }
         }
 
-        private void abandon() {
-            lock.lock();
-            try {
-                ended = true;
-            } finally {
-                lock.unlock();
-            }
+        private synchronized void abandon() {
+            ended = true;
         }
     }
 }

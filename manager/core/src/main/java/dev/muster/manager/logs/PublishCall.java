@@ -6,7 +6,6 @@ import dev.muster.api.log.LogRuns;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,6 @@ final class PublishCall implements StreamObserver<PublishRequest>, NodeFeed {
     private final LogBroker broker;
     private final ServerCallStreamObserver<PublishResponse> stream;
     private final String nodeId;
-    private final ReentrantLock lock = new ReentrantLock();
     private @Nullable LogSubscription subscription;
     private boolean ended;
 
@@ -72,30 +70,22 @@ final class PublishCall implements StreamObserver<PublishRequest>, NodeFeed {
     }
 
     @Override
-    public void end() {
-        lock.lock();
-        try {
-            if (!ended) {
-                ended = true;
-                stream.onNext(PublishResponse.getDefaultInstance());
-                stream.onCompleted();
-            }
-        } finally {
-            lock.unlock();
+    public synchronized void end() {
+        if (!ended) {
+            ended = true;
+            stream.onNext(PublishResponse.getDefaultInstance());
+            stream.onCompleted();
         }
     }
 
     private void refuse() {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (!ended) {
                 ended = true;
                 stream.onError(Status.INVALID_ARGUMENT
                         .withDescription("a node sends its own logs only")
                         .asRuntimeException());
             }
-        } finally {
-            lock.unlock();
         }
         over("it sent logs of another node");
     }

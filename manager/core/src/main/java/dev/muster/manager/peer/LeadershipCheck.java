@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,6 @@ final class LeadershipCheck {
 
     private final ReadLog log;
     private final Poll poll;
-    private final ReentrantLock lock = new ReentrantLock();
     private @Nullable Round next;
     private boolean asking;
 
@@ -46,14 +44,11 @@ final class LeadershipCheck {
     CompletableFuture<Long> leadingTerm() {
         Round mine;
         boolean first;
-        lock.lock();
-        try {
+        synchronized (this) {
             mine = next == null ? new Round() : next;
             first = !asking;
             asking = true;
             next = first ? null : mine;
-        } finally {
-            lock.unlock();
         }
         if (first) {
             mine.begin();
@@ -63,13 +58,10 @@ final class LeadershipCheck {
 
     private void goOn() {
         Round waiting;
-        lock.lock();
-        try {
+        synchronized (this) {
             waiting = next;
             next = null;
             asking = waiting != null;
-        } finally {
-            lock.unlock();
         }
         if (waiting != null) {
             waiting.begin();
@@ -78,7 +70,6 @@ final class LeadershipCheck {
 
     private final class Round {
         private final CompletableFuture<Long> result = new CompletableFuture<>();
-        private final ReentrantLock counting = new ReentrantLock();
         private final Set<String> agreeing = new HashSet<>();
         private long term;
         private int unheard;
@@ -86,28 +77,22 @@ final class LeadershipCheck {
 
         void begin() {
             var others = new HashSet<String>();
-            counting.lock();
-            try {
+            synchronized (this) {
                 term = log.leadingTerm();
                 log.voters().forEach(others::addAll);
                 others.remove(log.member());
                 agreeing.add(log.member());
                 unheard = others.size();
-            } finally {
-                counting.unlock();
             }
             settle();
             others.forEach(member -> poll.ask(member, answer -> heard(member, answer)));
         }
 
         private void heard(String member, Optional<Answer> answer) {
-            counting.lock();
-            try {
+            synchronized (this) {
                 unheard--;
                 answer.filter(one -> one.epoch() == log.epoch() && one.member().equals(member) && one.term() == term)
                         .ifPresent(one -> agreeing.add(member));
-            } finally {
-                counting.unlock();
             }
             settle();
         }
@@ -115,8 +100,7 @@ final class LeadershipCheck {
         /** Ends the round if its outcome is certain. */
         private void settle() {
             long outcome;
-            counting.lock();
-            try {
+            synchronized (this) {
                 boolean agreed =
                         term != 0 && log.voters().stream().allMatch(voters -> 2 * count(voters) > voters.size());
                 if (over || !(agreed || term == 0 || unheard == 0)) {
@@ -124,8 +108,6 @@ final class LeadershipCheck {
                 }
                 over = true;
                 outcome = agreed ? term : 0;
-            } finally {
-                counting.unlock();
             }
             result.complete(outcome);
             goOn();
