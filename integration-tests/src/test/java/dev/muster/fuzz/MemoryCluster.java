@@ -2,6 +2,7 @@ package dev.muster.fuzz;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.muster.api.ChangeSet;
 import dev.muster.api.Cluster;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
@@ -22,15 +23,19 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.gate.Gate;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.LocalLog;
+import dev.muster.manager.state.EntryBounds;
+import dev.muster.manager.state.ProposalResult;
+import dev.muster.manager.state.Proposer;
 import dev.muster.manager.trust.ExternalAuthority;
 import dev.muster.pki.CertificateAuthority;
 import dev.muster.pki.JoinToken;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
@@ -54,7 +59,7 @@ final class MemoryCluster {
 
     private static Control control(ClusterStates states) {
         return Control.of(
-                new LocalLog(states),
+                new Reducing(states),
                 states,
                 (_, _) -> new ImageResolver.Unresolved("there is no registry"),
                 (_, _, sink) -> sink.send(ServiceLogsResponse.getDefaultInstance()),
@@ -65,6 +70,28 @@ final class MemoryCluster {
                 () -> NOW,
                 new Random(7),
                 new SecureRandom());
+    }
+
+    /** Applies each change set immediately, as an entry of its own. */
+    private record Reducing(ClusterStates states) implements Proposer {
+        @Override
+        public synchronized List<ProposalResult> propose(List<ChangeSet> changeSets) {
+            return changeSets.stream().map(this::apply).toList();
+        }
+
+        private ProposalResult apply(ChangeSet changeSet) {
+            if (EntryBounds.tooLarge(changeSet)) {
+                return EntryBounds.refusal(changeSet);
+            }
+            var applied = ClusterReducer.apply(states.current(), changeSet);
+            states.publish(applied.state(), applied.touched());
+            return applied.verdicts().getFirst().result();
+        }
+
+        @Override
+        public ClusterState read() {
+            return states.current();
+        }
     }
 
     /** Forgets everything that has been changed since. */
@@ -109,7 +136,7 @@ final class MemoryCluster {
         for (Message object : objects) {
             changes.create(object);
         }
-        if (!new LocalLog(states).propose(changes.build()).accepted()) {
+        if (!new Reducing(states).propose(changes.build()).accepted()) {
             throw new AssertionError("the example is refused");
         }
     }

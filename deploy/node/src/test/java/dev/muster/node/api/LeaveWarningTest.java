@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Cluster;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
-import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterStateLoader;
 import dev.muster.manager.state.ClusterStates;
-import dev.muster.manager.state.LocalLog;
-import java.time.Instant;
+import dev.muster.manager.state.StoredObjects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -21,10 +20,9 @@ class LeaveWarningTest {
 
     /** R: reachable, U: not. */
     private static Optional<ClusterStates> managers(String kinds) {
-        var log = new LocalLog(new ClusterStates());
-        var changes = new ChangeSetBuilder(Instant.EPOCH, "test");
-        changes.create(Cluster.newBuilder().setId("c1").build());
-        changes.create(Node.newBuilder().setId("w1").build());
+        var state = new ClusterStateLoader();
+        state.add(StoredObjects.wrap(Cluster.newBuilder().setId("c1").build()));
+        state.add(StoredObjects.wrap(Node.newBuilder().setId("w1").build()));
         for (int i = 0; i < kinds.length(); i++) {
             var node = Node.newBuilder().setId("m" + i);
             node.getManagerStatusBuilder()
@@ -32,10 +30,9 @@ class LeaveWarningTest {
                             kinds.charAt(i) == 'R'
                                     ? Reachability.REACHABILITY_REACHABLE
                                     : Reachability.REACHABILITY_UNREACHABLE);
-            changes.create(node.build());
+            state.add(StoredObjects.wrap(node.build()));
         }
-        assertThat(log.propose(changes.build()).accepted()).isTrue();
-        return Optional.of(log.states());
+        return Optional.of(new ClusterStates(state.load(1)));
     }
 
     @Test

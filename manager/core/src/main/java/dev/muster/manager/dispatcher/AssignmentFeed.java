@@ -271,7 +271,7 @@ final class AssignmentFeed implements StopOrder.Listener {
 
     private List<AssignmentsMessage> everything() {
         nodeItems = next();
-        networks = Set.copyOf(AssignmentSets.networks(nodeItems.keySet()));
+        networks = NodeItems.networks(nodeItems.keySet());
         var whole = new FullAssignments(nodeItems.values(), known);
         networks.stream().sorted().forEach(network -> whole.add(network, target.of(network)));
         known = List.of();
@@ -283,7 +283,7 @@ final class AssignmentFeed implements StopOrder.Listener {
         if (nodeItemsMarked) {
             var next = next();
             compare(nodeItems, next, changes);
-            var nextNetworks = Set.copyOf(AssignmentSets.networks(next.keySet()));
+            var nextNetworks = NodeItems.networks(next.keySet());
             joinAndLeave(nextNetworks, changes);
             nodeItems = next;
             networks = nextNetworks;

@@ -1,6 +1,7 @@
 package dev.muster.manager.dispatcher;
 
 import dev.muster.api.Assignment;
+import dev.muster.api.AssignmentKey;
 import dev.muster.api.Config;
 import dev.muster.api.Ids;
 import dev.muster.api.Network;
@@ -13,8 +14,10 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The items that are sent to one node only: its tasks, the objects that they are made from, and its own addresses. A
@@ -142,5 +145,13 @@ final class NodeItems {
                 .clearErr()
                 .clearPendingDelete()
                 .build();
+    }
+
+    /** The ids of the networks among these items. */
+    static Set<String> networks(Set<ItemKey> keys) {
+        return keys.stream()
+                .filter(key -> key.type() == AssignmentKey.Type.NETWORK)
+                .map(ItemKey::id)
+                .collect(Collectors.toUnmodifiableSet());
     }
 }

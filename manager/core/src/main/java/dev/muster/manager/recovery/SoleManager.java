@@ -1,8 +1,6 @@
 package dev.muster.manager.recovery;
 
 import dev.muster.api.ClusterSpec;
-import dev.muster.api.Fence;
-import dev.muster.api.LogEntry;
 import dev.muster.api.ManagerStatus;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
@@ -22,9 +20,6 @@ import java.time.Instant;
  */
 public final class SoleManager {
     private static final String ORIGIN = "recovery";
-
-    /** Nothing was proposed yet in the new group: any term will do, as long as fence and entry have the same. */
-    private static final long TERM = 1;
 
     /**
      * The manager that continues.
@@ -114,12 +109,7 @@ public final class SoleManager {
     }
 
     private static ClusterState apply(ClusterState state, ChangeSetBuilder changes) {
-        var entry = LogEntry.newBuilder()
-                .setFormat(ClusterReducer.ENTRY_FORMAT)
-                .setFence(Fence.newBuilder().setEpoch(state.epoch()).setTerm(TERM))
-                .addChangeSets(changes.build())
-                .build();
-        var applied = ClusterReducer.apply(state, entry, TERM);
+        var applied = ClusterReducer.apply(state, changes.build());
         return switch (applied.verdicts().getFirst()) {
             case Verdict.Accepted _ -> applied.state();
             case Verdict.Rejected(var reasons) ->

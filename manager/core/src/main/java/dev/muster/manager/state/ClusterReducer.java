@@ -1,5 +1,7 @@
 package dev.muster.manager.state;
 
+import dev.muster.api.ChangeSet;
+import dev.muster.api.Fence;
 import dev.muster.api.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +72,16 @@ public final class ClusterReducer {
         return new Applied(current, verdicts, touched.touched());
     }
 
-    private static void requireKnownLevel(ClusterState state) {
+    /** Applies one change set that is in no log, so that no fence can reject it. */
+    public static Applied apply(ClusterState state, ChangeSet changeSet) {
+        var entry = LogEntry.newBuilder()
+                .setFormat(ENTRY_FORMAT)
+                .setFence(Fence.newBuilder().setEpoch(state.epoch()))
+                .addChangeSets(changeSet);
+        return apply(state, entry.build(), 0);
+    }
+
+    static void requireKnownLevel(ClusterState state) {
         if (state.featureLevel() > FEATURE_LEVEL) {
             throw new UnreadableLogException("the cluster has feature level " + state.featureLevel()
                     + ", this manager knows levels up to " + FEATURE_LEVEL + ": run a newer version");

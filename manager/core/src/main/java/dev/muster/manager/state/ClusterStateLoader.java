@@ -44,10 +44,7 @@ public final class ClusterStateLoader {
 
     /** The whole state, at the version it had. */
     public ClusterState load(long version) {
-        if (state.featureLevel() > ClusterReducer.FEATURE_LEVEL) {
-            throw new UnreadableLogException("the cluster has feature level " + state.featureLevel()
-                    + ", this manager knows levels up to " + ClusterReducer.FEATURE_LEVEL + ": run a newer version");
-        }
+        ClusterReducer.requireKnownLevel(state);
         return state.withVersion(version);
     }
 }

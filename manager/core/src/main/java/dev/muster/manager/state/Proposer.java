@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The way into the replicated log, and the only way by which state changes. A boundary: Raft is behind it in a manager,
- * {@link LocalLog} in tests and simulation. Many threads at the same time; the calls block, so make them on virtual
+ * a list in memory in tests. Many threads at the same time; the calls block, so make them on virtual
  * threads.
  */
 public interface Proposer {

@@ -64,7 +64,7 @@ public final class StoredObjects {
 
     public static ObjectKey key(Message object) {
         return switch (object) {
-            case Cluster cluster -> new ObjectKey(Kind.KIND_CLUSTER, cluster.getId());
+            case Cluster cluster -> ObjectKey.cluster(cluster.getId());
             case Node node -> new ObjectKey(Kind.KIND_NODE, node.getId());
             case Service service -> new ObjectKey(Kind.KIND_SERVICE, service.getId());
             case ServiceRevision revision -> new ObjectKey(Kind.KIND_REVISION, revision.getId());

@@ -13,4 +13,11 @@ public sealed interface Verdict {
             reasons = List.copyOf(reasons);
         }
     }
+
+    default ProposalResult result() {
+        return switch (this) {
+            case Accepted accepted -> new ProposalResult.Accepted(accepted.version());
+            case Rejected rejected -> new ProposalResult.Rejected(rejected.reasons());
+        };
+    }
 }

@@ -218,13 +218,7 @@ final class SimulatedLog implements RaftMember.Machine {
 
         private static void settle(List<Waiting> batch, List<Verdict> verdicts) {
             for (int i = 0; i < batch.size(); i++) {
-                batch.get(i)
-                        .promise()
-                        .complete(
-                                switch (verdicts.get(i)) {
-                                    case Verdict.Accepted accepted -> new ProposalResult.Accepted(accepted.version());
-                                    case Verdict.Rejected rejected -> new ProposalResult.Rejected(rejected.reasons());
-                                });
+                batch.get(i).promise().complete(verdicts.get(i).result());
             }
         }
     }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log of one process, in memory: what is proposed is applied immediately by the real reducer. For tests and
- * simulation; it keeps the same promises as the replicated log, but is not persistent. Any thread.
+ * A log of one process, in memory: what is proposed is applied immediately by the real reducer. It keeps
+ * the same promises as the replicated log, but is not persistent. Any thread.
  */
 public final class LocalLog implements Proposer {
     private final ClusterStates states;
@@ -90,12 +90,6 @@ public final class LocalLog implements Proposer {
         entries.add(entry);
         var applied = ClusterReducer.apply(states.current(), entry, term);
         states.publish(applied.state(), applied.touched());
-        for (var verdict : applied.verdicts()) {
-            results.add(
-                    switch (verdict) {
-                        case Verdict.Accepted accepted -> new ProposalResult.Accepted(accepted.version());
-                        case Verdict.Rejected rejected -> new ProposalResult.Rejected(rejected.reasons());
-                    });
-        }
+        applied.verdicts().forEach(verdict -> results.add(verdict.result()));
     }
 }
