@@ -49,8 +49,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,9 +64,10 @@ class DispatcherEndpointTest {
 
     private final Cluster3 cluster = new Cluster3();
     private final List<String> heard = new CopyOnWriteArrayList<>();
+    private volatile LongSupplier nanoTime = System::nanoTime;
     private final DispatcherEndpoint endpoint = new DispatcherEndpoint(
             () -> Cluster3.NOW,
-            System::nanoTime,
+            () -> nanoTime.getAsLong(),
             new SplittableRandom(5),
             () -> Optional.of("10.9.9.9:2377"),
             (nodeId, heartbeat, _) -> heard.add(nodeId + " " + heartbeat.getSessionId()));
@@ -224,16 +227,36 @@ class DispatcherEndpointTest {
 
     @Test
     void aNodeThatNeverAcknowledgesDoesNotKeepATaskFromStopping() throws InterruptedException {
+        var nanos = new AtomicLong();
+        nanoTime = nanos::get;
         lead();
-        var own = new GrpcAgent("node1");
-        var deaf = new GrpcAgent("node2");
+        var own = new GrpcAgent("node2");
+        var deaf = new GrpcAgent("node1");
         deaf.acknowledges = false;
-        long began = System.nanoTime();
-        cluster.task("web1", task -> task.setDesiredState(TaskState.TASK_SHUTDOWN));
+        cluster.task("web2", task -> task.setDesiredState(TaskState.TASK_SHUTDOWN));
 
-        own.takeUntil(() -> own.desired("web1") == TaskState.TASK_SHUTDOWN);
+        own.takeUntil(() -> !serving(own, "web2"));
+        nanos.addAndGet(StopOrder.BOUND.minusMillis(1).toNanos());
+        // A stop that was released would arrive with the second of two later changes, if not before.
+        for (var text : List.of("first", "second")) {
+            var spec = ConfigSpec.newBuilder()
+                    .setData(ByteString.copyFromUtf8(text))
+                    .build();
+            cluster.update(cluster.state().config("0config").orElseThrow().toBuilder()
+                    .setSpec(spec)
+                    .build());
+            own.takeUntil(() -> own.has
+                    .get(ItemKey.config("0config"))
+                    .getConfig()
+                    .getSpec()
+                    .getData()
+                    .equals(spec.getData()));
+        }
+        assertThat(own.desired("web2")).isEqualTo(TaskState.TASK_RUNNING);
 
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(StopOrder.BOUND);
+        nanos.addAndGet(Duration.ofMillis(1).toNanos());
+
+        own.takeUntil(() -> own.desired("web2") == TaskState.TASK_SHUTDOWN);
     }
 
     @Test
