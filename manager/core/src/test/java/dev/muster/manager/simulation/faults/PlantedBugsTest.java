@@ -3,6 +3,8 @@ package dev.muster.manager.simulation.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,19 +16,35 @@ class PlantedBugsTest {
     /** Each bug shows within this many seeds; most do in the first. */
     private static final int MAX_SEEDS = 40;
 
+    /** Tried first, which only saves time: a change to the loops may make another seed show the bug. */
+    private static final Map<PlantedBug, Integer> LIKELY_SEEDS = Map.of(
+            PlantedBug.SMALL_MAJORITY,
+            9,
+            PlantedBug.SAME_PORT,
+            3,
+            PlantedBug.EXTRA_JOB_TASK,
+            3,
+            PlantedBug.ENDLESS_CPUS,
+            9,
+            PlantedBug.ENDLESS_RESOURCES,
+            3);
+
     @ParameterizedTest
     @EnumSource
     void aPlantedBugBreaksItsRule(PlantedBug bug) {
         try (var _ = Quiet.begin()) {
-            int seed = 1;
-            var run = Run.of(seed, bug);
-            while (run.failure().isEmpty() && seed < MAX_SEEDS) {
-                run = Run.of(++seed, bug);
+            var seeds = IntStream.concat(
+                            IntStream.of(LIKELY_SEEDS.getOrDefault(bug, 1)), IntStream.rangeClosed(1, MAX_SEEDS))
+                    .distinct()
+                    .iterator();
+            var run = Run.of(seeds.nextInt(), bug);
+            while (run.failure().isEmpty() && seeds.hasNext()) {
+                run = Run.of(seeds.nextInt(), bug);
             }
-            assertThat(run.failure()).as("%s in %s seeds", bug, seed).isPresent();
+            assertThat(run.failure()).as("%s in %s seeds", bug, MAX_SEEDS).isPresent();
             assertThat(run.failure().get().rule()).as(run.report()).contains(bug.rule());
             assertThat(run.report())
-                    .startsWith("seed " + seed + ": rule broken: " + bug.rule())
+                    .startsWith("seed " + run.seed() + ": rule broken: " + bug.rule())
                     .contains("last events:\n");
         }
     }
