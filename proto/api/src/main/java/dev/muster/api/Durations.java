@@ -54,4 +54,8 @@ public final class Durations {
         var value = duration(duration);
         return value.isZero() ? absent : value;
     }
+
+    public static Duration min(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Published ports that are open on one address only. Pure. */
+/** Where published ports are open: on one address only, or on one node. Pure. */
 public final class PortAddresses {
 
     /** The lowest feature level of agents that support such ports. */
@@ -97,5 +97,10 @@ public final class PortAddresses {
                 port.getProtocolValue(),
                 port.getPublishedPort(),
                 port.getPublishedPort() == 0 ? port.getTargetPort() : 0);
+    }
+
+    /** Whether a task takes this fixed port on its node. */
+    public static boolean isOnHost(PortConfig port) {
+        return port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0;
     }
 }

@@ -52,4 +52,14 @@ public final class Replicas {
             case GLOBAL, GLOBAL_JOB -> 1;
         };
     }
+
+    /** The mode as Docker names it: {@code replicated-job}. */
+    public static String mode(ServiceSpec spec) {
+        return switch (spec.getModeCase()) {
+            case REPLICATED, MODE_NOT_SET -> "replicated";
+            case GLOBAL -> "global";
+            case REPLICATED_JOB -> "replicated-job";
+            case GLOBAL_JOB -> "global-job";
+        };
+    }
 }

@@ -91,6 +91,11 @@ public final class TaskStates {
                 && task.getStatus().getListening() != Listening.LISTENING_AWAITED;
     }
 
+    /** Whether managers want the task to stop or to be removed. */
+    public static boolean stopRequested(Task task) {
+        return !before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
+    }
+
     /** Whether the task's observed state is terminal. */
     public static boolean ended(Task task) {
         return terminal(task.getStatus().getState());

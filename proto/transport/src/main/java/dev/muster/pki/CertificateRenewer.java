@@ -1,5 +1,6 @@
 package dev.muster.pki;
 
+import dev.muster.api.Durations;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.cert.X509Certificate;
@@ -241,7 +242,7 @@ public final class CertificateRenewer implements AutoCloseable {
         Wake wake;
         do {
             var left = untilDue();
-            wake = await(left.compareTo(longestWait) < 0 ? left : longestWait);
+            wake = await(Durations.min(left, longestWait));
         } while (wake == Wake.OVER && untilDue().isPositive());
         return wake;
     }

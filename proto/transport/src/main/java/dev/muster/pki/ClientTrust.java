@@ -1,6 +1,5 @@
 package dev.muster.pki;
 
-import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -9,14 +8,12 @@ import java.util.Date;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Accepts only connections of users with a client certificate of the cluster, not of nodes. Whether a user is still
  * known is checked later, at each request. Thread-safe.
  */
-public final class ClientTrust extends X509ExtendedTrustManager {
+public final class ClientTrust extends ChainTrust {
     private final String clusterId;
     private final Supplier<List<X509Certificate>> roots;
     private final Predicate<X509Certificate> known;
@@ -39,7 +36,8 @@ public final class ClientTrust extends X509ExtendedTrustManager {
         this.clock = clock;
     }
 
-    private void check(X509Certificate[] chain) throws CertificateException {
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
         var client = chain[0];
         client.checkValidity(Date.from(clock.instant()));
         if (!ApiCertificates.isClient(client, clusterId)) {
@@ -59,31 +57,6 @@ public final class ClientTrust extends X509ExtendedTrustManager {
         } catch (GeneralSecurityException e) {
             return false;
         }
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        throw new CertificateException("clients do not serve");
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        throw new CertificateException("clients do not serve");
     }
 
     @Override

@@ -1,21 +1,18 @@
 package dev.muster.pki;
 
 import dev.muster.api.NodeRole;
-import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Trusts a certificate if it belongs to a node of this cluster in one of the allowed roles. Host names are not checked:
  * nodes change their addresses, and a peer's permissions depend only on its certificate.
  */
-final class ClusterTrust extends X509ExtendedTrustManager {
+final class ClusterTrust extends ChainTrust {
     private final Supplier<NodeIdentity> own;
     private final InstantSource clock;
     private final Optional<NodeRole> required;
@@ -44,31 +41,11 @@ final class ClusterTrust extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain, required);
-    }
-
-    /** Only managers serve. */
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain, Optional.of(NodeRole.ROLE_MANAGER));
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain, required);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        check(chain, Optional.of(NodeRole.ROLE_MANAGER));
-    }
-
-    @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
         check(chain, required);
     }
 
+    /** Only managers serve. */
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
         check(chain, Optional.of(NodeRole.ROLE_MANAGER));

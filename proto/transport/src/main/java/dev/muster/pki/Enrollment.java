@@ -2,6 +2,7 @@ package dev.muster.pki;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Availability;
+import dev.muster.api.Durations;
 import dev.muster.api.IssueCertificateRequest;
 import dev.muster.api.IssueCertificateResponse;
 import dev.muster.api.NodeCaGrpc;
@@ -69,7 +70,7 @@ public final class Enrollment {
                 .setToken(token)
                 .setAvailability(availability)
                 .build();
-        var shortTimeout = timeout.compareTo(RESTART) < 0 ? timeout : RESTART;
+        var shortTimeout = Durations.min(timeout, RESTART);
         return attempt(managers, timeout, shortTimeout, address -> {
             var roots = fetchRoots(address, joinToken);
             var tls = TlsContexts.anonymous(EnrollmentTrust.managers(roots, clock));
@@ -166,7 +167,7 @@ public final class Enrollment {
                                 + "/tcp is open between the hosts");
             }
             LockSupport.parkNanos(this, Math.min(left, pause.toNanos()));
-            pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : MAX_PAUSE;
+            pause = Durations.min(pause.multipliedBy(2), MAX_PAUSE);
         }
     }
 

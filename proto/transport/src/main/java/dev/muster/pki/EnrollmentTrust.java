@@ -1,16 +1,13 @@
 package dev.muster.pki;
 
 import dev.muster.api.NodeRole;
-import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /** The servers that a joining node trusts, before it knows more about its cluster. For clients only. */
-final class EnrollmentTrust extends X509ExtendedTrustManager {
+final class EnrollmentTrust extends ChainTrust {
     private interface Check {
         void verify(List<X509Certificate> chain) throws CertificateException;
     }
@@ -44,26 +41,6 @@ final class EnrollmentTrust extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
         check.verify(List.of(chain));
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        checkServerTrusted(chain, type);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        checkServerTrusted(chain, type);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {
-        throw new UnsupportedOperationException("for clients only");
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {
-        throw new UnsupportedOperationException("for clients only");
     }
 
     @Override

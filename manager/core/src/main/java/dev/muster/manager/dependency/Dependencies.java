@@ -88,7 +88,7 @@ public final class Dependencies {
             return Optional.empty();
         }
         var condition = dependency.getCondition();
-        var current = tasks(state, other).filter(task -> !isOutdated(state, other, task));
+        var current = tasks(state, other).filter(task -> !Dirtiness.dirty(state, other, task));
         boolean changedLater = other.getSpecChangedAfter() > service.getSpecChangedAfter();
         if (dependency.getUnlessFailed() && isInTrouble(state, other)) {
             return Optional.empty();
@@ -132,10 +132,6 @@ public final class Dependencies {
                         && task.getJobIteration() == service.getJobStatus().getIteration());
     }
 
-    private static boolean isOutdated(ClusterState state, Service service, Task task) {
-        return Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId()));
-    }
-
     private static boolean isPaused(Service service) {
         var update = service.getUpdateStatus().getState();
         return update == UpdateStatus.State.PAUSED || update == UpdateStatus.State.ROLLBACK_PAUSED;
@@ -153,7 +149,7 @@ public final class Dependencies {
     /** Whether a task of the service's current version has failed, or finds no place. */
     private static boolean isInTrouble(ClusterState state, Service service) {
         return tasks(state, service)
-                .filter(task -> !isOutdated(state, service, task))
+                .filter(task -> !Dirtiness.dirty(state, service, task))
                 .anyMatch(task -> TaskStates.active(task)
                         ? task.getRestarts().getTotal() > 0 || hasNoPlace(task)
                         : hasFailed(task));

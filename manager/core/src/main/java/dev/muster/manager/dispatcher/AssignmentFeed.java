@@ -6,7 +6,6 @@ import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
 import dev.muster.api.KnownTable;
-import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dispatcher.TableChanges.ItemChange;
 import java.util.ArrayDeque;
@@ -302,17 +301,13 @@ final class AssignmentFeed implements StopOrder.Listener {
             var earlier = nodeItems.get(entry.getKey());
             if (earlier != null
                     && entry.getKey().type() == AssignmentKey.Type.TASK
-                    && !toldToStop(earlier)
-                    && toldToStop(entry.getValue())
+                    && !TaskStates.stopRequested(earlier.getTask())
+                    && TaskStates.stopRequested(entry.getValue().getTask())
                     && stops.holds(entry.getKey().id())) {
                 entry.setValue(earlier);
             }
         }
         return next;
-    }
-
-    private static boolean toldToStop(Assignment task) {
-        return !TaskStates.before(task.getTask().getDesiredState(), TaskState.TASK_SHUTDOWN);
     }
 
     private static void compare(

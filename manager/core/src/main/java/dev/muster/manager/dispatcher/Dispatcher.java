@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 
 import dev.muster.api.AttachContainersResponse;
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.Durations;
 import dev.muster.api.Generation;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
@@ -104,7 +105,7 @@ final class Dispatcher implements AutoCloseable {
         try {
             while (!isClosed()) {
                 updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
-                                .map(Dispatcher::bounded)
+                                .map(wait -> Durations.min(wait, MAX_WAIT))
                                 .orElse(MAX_WAIT))
                         .ifPresent(this::deliver);
                 moveFeedsOn();
@@ -155,7 +156,7 @@ final class Dispatcher implements AutoCloseable {
             String nodeId, String address, SessionRequest request, LatestOnlyStream<SessionMessage> outlet) {
         requireNode(nodeId);
         if (!registrations.admit(nodeId)) {
-            throw DispatcherStatus.tooManyRegistrations(nodeId, RegistrationLimit.MAX, RegistrationLimit.WINDOW);
+            throw DispatcherStatus.tooOften(nodeId, "registers");
         }
         NodeClaims.requireModest(nodeId, request.getDescription());
         var dataPathAddress =
@@ -232,7 +233,7 @@ final class Dispatcher implements AutoCloseable {
         session(nodeId, sessionId);
         NodeClaims.requireModest(nodeId, description);
         if (!descriptions.admit(nodeId)) {
-            throw DispatcherStatus.tooManyDescriptions(nodeId, RegistrationLimit.MAX, RegistrationLimit.WINDOW);
+            throw DispatcherStatus.tooOften(nodeId, "describes itself");
         }
         require(nodeReports.describe(nodeId, description).orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
     }
@@ -284,15 +285,9 @@ final class Dispatcher implements AutoCloseable {
             }
             news.tell(sessions, update);
         }
-        if (update.touched().everything()) {
-            sessionIds().stream()
-                    .filter(nodeId -> update.after().node(nodeId).isEmpty())
-                    .forEach(this::removed);
-        } else {
-            update.touched().ids(Kind.KIND_NODE).stream()
-                    .filter(nodeId -> update.after().node(nodeId).isEmpty())
-                    .forEach(this::removed);
-        }
+        var touched = update.touched();
+        var nodeIds = touched.everything() ? sessionIds() : touched.ids(Kind.KIND_NODE);
+        nodeIds.stream().filter(nodeId -> update.after().node(nodeId).isEmpty()).forEach(this::removed);
     }
 
     /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. */
@@ -342,9 +337,5 @@ final class Dispatcher implements AutoCloseable {
         if (!result.accepted()) {
             throw isClosed() ? DispatcherStatus.notLeader(leader.get()) : DispatcherStatus.of(result, leader.get());
         }
-    }
-
-    private static Duration bounded(Duration wait) {
-        return wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT;
     }
 }

@@ -4,7 +4,6 @@ import dev.muster.manager.state.ProposalResult;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.time.Duration;
 import java.util.Optional;
 
 /** The errors that agents get, and their gRPC status codes. Pure. */
@@ -38,19 +37,11 @@ final class DispatcherStatus {
                 .asRuntimeException();
     }
 
-    /** RESOURCE_EXHAUSTED: register again, later. */
-    static StatusRuntimeException tooManyRegistrations(String nodeId, int most, Duration window) {
+    /** RESOURCE_EXHAUSTED: try again later. */
+    static StatusRuntimeException tooOften(String nodeId, String action) {
         return Status.RESOURCE_EXHAUSTED
-                .withDescription("node " + nodeId + " registers too often: at most " + most + " times in "
-                        + window.toSeconds() + " s")
-                .asRuntimeException();
-    }
-
-    /** RESOURCE_EXHAUSTED: as for registrations. */
-    static StatusRuntimeException tooManyDescriptions(String nodeId, int most, Duration window) {
-        return Status.RESOURCE_EXHAUSTED
-                .withDescription("node " + nodeId + " describes itself too often: at most " + most + " times in "
-                        + window.toSeconds() + " s")
+                .withDescription("node " + nodeId + " " + action + " too often: at most " + RegistrationLimit.MAX
+                        + " times in " + RegistrationLimit.WINDOW.toSeconds() + " s")
                 .asRuntimeException();
     }
 

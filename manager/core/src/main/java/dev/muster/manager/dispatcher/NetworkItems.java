@@ -17,6 +17,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TunnelKey;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NetworkUse;
 import dev.muster.manager.state.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +109,8 @@ final class NetworkItems {
                                 && task.get().getStatus().getListening() != Listening.LISTENING_OPEN)
                         // Only names depend on it, and the ingress network has none.
                         .setStarting(starting(task.get(), node.get()) && !isIngress(state, networkId))
-                        .setStopping(is(TaskState.TASK_RUNNING, task.get(), node.get()) && toldToStop(task.get()))
+                        .setStopping(is(TaskState.TASK_RUNNING, task.get(), node.get())
+                                && TaskStates.stopRequested(task.get()))
                         .addAllNames(names(state, task.get(), state.revision(task.get()))))
                 .build());
     }
@@ -156,7 +158,7 @@ final class NetworkItems {
         }
         for (var address : service.get().getEndpoint().getVirtualIpsList()) {
             if (address.getNetworkId().equals(networkId)) {
-                item.setVirtualIp(withoutPrefixLength(address.getAddress()));
+                item.setVirtualIp(NetworkUse.bare(address.getAddress()));
             }
         }
         if (isIngress(state, networkId)) {
@@ -203,20 +205,16 @@ final class NetworkItems {
      * only later states mean stop. A node that is merely unknown still serves: a new leader has not heard from it yet.
      */
     private static boolean serving(Task task, Node node) {
-        return is(TaskState.TASK_RUNNING, task, node) && !toldToStop(task);
+        return is(TaskState.TASK_RUNNING, task, node) && !TaskStates.stopRequested(task);
     }
 
     /** A task stays in this state from just before the start of its container until it is healthy. */
     private static boolean starting(Task task, Node node) {
-        return is(TaskState.TASK_STARTING, task, node) && !toldToStop(task);
+        return is(TaskState.TASK_STARTING, task, node) && !TaskStates.stopRequested(task);
     }
 
     private static boolean is(TaskState observed, Task task, Node node) {
         return task.getStatus().getState() == observed && node.getStatus().getState() != NodeState.NODE_DOWN;
-    }
-
-    private static boolean toldToStop(Task task) {
-        return !TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
     }
 
     /** Names of this task alone: its container's, and its hostname as soon as that is known. */
@@ -263,10 +261,5 @@ final class NetworkItems {
                 .filter(attachment -> attachment.getNetworkId().equals(networkId)
                         && !attachment.getAddress().isEmpty())
                 .findFirst();
-    }
-
-    private static String withoutPrefixLength(String address) {
-        int slash = address.indexOf('/');
-        return slash < 0 ? address : address.substring(0, slash);
     }
 }

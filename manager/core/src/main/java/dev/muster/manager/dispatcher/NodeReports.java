@@ -8,7 +8,6 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
-import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -120,8 +119,7 @@ final class NodeReports {
     private static boolean hasWork(ClusterState state, Node node) {
         return node.getContainersCount() > 0
                 || state.tasksByNode(node.getId()).values().stream()
-                        .anyMatch(task -> !TaskStates.ended(task)
-                                && TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN));
+                        .anyMatch(task -> !TaskStates.ended(task) && !TaskStates.stopRequested(task));
     }
 
     /**

@@ -235,7 +235,10 @@ final class StopOrder {
         } else {
             for (var key : update.touched().keys()) {
                 if (key.kind() == Kind.KIND_TASK) {
-                    update.after().task(key.id()).filter(StopOrder::toldToStop).ifPresent(candidates::add);
+                    update.after()
+                            .task(key.id())
+                            .filter(TaskStates::stopRequested)
+                            .ifPresent(candidates::add);
                 }
             }
         }
@@ -243,13 +246,9 @@ final class StopOrder {
                 .filter(StopOrder::serves)
                 .filter(task -> update.before()
                         .task(task.getId())
-                        .filter(before -> !toldToStop(before))
+                        .filter(before -> !TaskStates.stopRequested(before))
                         .isPresent())
                 .toList();
-    }
-
-    private static boolean toldToStop(Task task) {
-        return !TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
     }
 
     private static boolean serves(ClusterState state, String taskId) {

@@ -146,7 +146,7 @@ final class TaskReports {
             return Optional.empty();
         }
         // Keep the reason why managers stopped the task, unless the report has more to say.
-        boolean stopped = !TaskStates.before(task.get().getDesiredState(), TaskState.TASK_SHUTDOWN);
+        boolean stopped = TaskStates.stopRequested(task.get());
         var err = stopped && status.getErr().isEmpty() ? known.getErr() : status.getErr();
         var bounded = status.toBuilder()
                 .setMessage(bounded(status.getMessage()))

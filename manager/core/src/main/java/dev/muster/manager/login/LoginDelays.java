@@ -1,5 +1,6 @@
 package dev.muster.manager.login;
 
+import dev.muster.api.Durations;
 import dev.muster.api.Names;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ public final class LoginDelays {
         }
         int doubled = Math.min(known.count() - FREE_FAILURES, Long.numberOfTrailingZeros(1 << 6));
         var delay = FIRST.multipliedBy(1L << doubled);
-        var left = Duration.between(now, known.last().plus(delay.compareTo(MAX_DURATION) < 0 ? delay : MAX_DURATION));
+        var left = Duration.between(now, known.last().plus(Durations.min(delay, MAX_DURATION)));
         // A clock that was set back must not keep anybody out for longer.
         return left.isNegative() || left.compareTo(MAX_DURATION) > 0 ? Duration.ZERO : left;
     }

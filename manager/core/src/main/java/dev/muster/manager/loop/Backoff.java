@@ -1,5 +1,6 @@
 package dev.muster.manager.loop;
 
+import dev.muster.api.Durations;
 import java.time.Duration;
 
 /** Growing pauses after consecutive failures. Immutable. */
@@ -24,6 +25,6 @@ record Backoff(int failures) {
             return Duration.ZERO;
         }
         var pause = FIRST.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS));
-        return pause.compareTo(MAX_DURATION) < 0 ? pause : MAX_DURATION;
+        return Durations.min(pause, MAX_DURATION);
     }
 }

@@ -3,6 +3,7 @@ package dev.muster.manager.loop;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.INFO;
 
+import dev.muster.api.Durations;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Leadership;
 import dev.muster.manager.state.Proposer;
@@ -14,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -91,6 +93,20 @@ public final class LeaderTerm implements AutoCloseable {
     public synchronized void fork(String name, Runnable task) {
         requireOpen();
         start(name, task);
+    }
+
+    /** Starts a thread that repeats a pass, with pauses between, until the pass returns false or the term closes. */
+    public void repeat(String name, Duration pause, BooleanSupplier pass) {
+        fork(name, () -> {
+            try {
+                boolean again = true;
+                while (again) {
+                    again = pass.getAsBoolean() && !awaitClosed(pause);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     /**
@@ -174,7 +190,7 @@ public final class LeaderTerm implements AutoCloseable {
     }
 
     private static Duration wait(Duration duration) {
-        return duration.compareTo(MAX_WAIT) < 0 ? duration : MAX_WAIT;
+        return Durations.min(duration, MAX_WAIT);
     }
 
     private void requireOpen() {

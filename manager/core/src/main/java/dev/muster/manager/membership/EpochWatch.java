@@ -2,17 +2,13 @@ package dev.muster.manager.membership;
 
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.muster.api.EpochRequest;
-import dev.muster.api.MembershipGrpc;
 import dev.muster.api.Node;
 import dev.muster.manager.loop.LeaderTerm;
-import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Detects that the cluster has continued without this group. After {@code --force-new-cluster} on one manager, the
@@ -25,8 +21,6 @@ public final class EpochWatch {
 
     /** An absent member does not answer, but only this thread waits for it. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
-
-    private static final long CALL_SECONDS = 2;
 
     private final LeaderTerm term;
     private final RaftGroup group;
@@ -45,20 +39,15 @@ public final class EpochWatch {
 
     /** Begins; ends with the term. */
     public void begin() {
-        term.fork("epoch-watch", this::watch);
+        term.repeat("epoch-watch", PAUSE, this::pass);
     }
 
-    private void watch() {
-        try {
-            do {
-                if (term.states().current().nodes().values().stream().anyMatch(this::hasGoneOn)) {
-                    superseded.run();
-                    return;
-                }
-            } while (!term.awaitClosed(PAUSE));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private boolean pass() {
+        if (term.states().current().nodes().values().stream().anyMatch(this::hasGoneOn)) {
+            superseded.run();
+            return false;
         }
+        return true;
     }
 
     private boolean hasGoneOn(Node manager) {
@@ -68,12 +57,9 @@ public final class EpochWatch {
         if (status.getAddress().isEmpty() || heard) {
             return false;
         }
-        var channel = ManagerChannel.open(status.getAddress(), tls.client(), loops);
         try {
-            long theirs = MembershipGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
-                    .epoch(EpochRequest.getDefaultInstance())
-                    .getEpoch();
+            long theirs =
+                    EpochCall.ask(status.getAddress(), tls.client(), loops).getEpoch();
             long own = term.states().current().epoch();
             if (Long.compareUnsigned(theirs, own) > 0) {
                 say(
@@ -86,8 +72,6 @@ public final class EpochWatch {
                 say(manager, "has removed this node");
                 return true;
             }
-        } finally {
-            channel.shutdownNow();
         }
         return false;
     }

@@ -2,22 +2,18 @@ package dev.muster.manager.membership;
 
 import static java.lang.System.Logger.Level.INFO;
 
-import dev.muster.api.EpochRequest;
 import dev.muster.api.Kind;
-import dev.muster.api.MembershipGrpc;
 import dev.muster.api.Node;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
-import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Raises the cluster's feature level when every manager knows a greater one: after the last of them was upgraded. A
@@ -26,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 public final class FeatureLevelRaiser {
     private static final System.Logger LOG = System.getLogger(FeatureLevelRaiser.class.getName());
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final long CALL_SECONDS = 2;
 
     private final LeaderTerm term;
     private final String nodeId;
@@ -52,17 +47,10 @@ public final class FeatureLevelRaiser {
 
     /** Begins; ends with the term, or when there is nothing left to raise. */
     public void begin() {
-        term.fork("feature-level", this::watch);
-    }
-
-    private void watch() {
-        try {
-            do {
-                pass(term.states().current());
-            } while (!done(term.states().current()) && !term.awaitClosed(PAUSE));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        term.repeat("feature-level", PAUSE, () -> {
+            pass(term.states().current());
+            return !done(term.states().current());
+        });
     }
 
     private boolean done(ClusterState state) {
@@ -101,16 +89,10 @@ public final class FeatureLevelRaiser {
         if (address.isEmpty()) {
             return 0;
         }
-        var channel = ManagerChannel.open(address, tls.client(manager.getId()), loops);
         try {
-            var answer = MembershipGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
-                    .epoch(EpochRequest.getDefaultInstance());
-            return answer.getFeatureLevel();
+            return EpochCall.ask(address, tls.client(manager.getId()), loops).getFeatureLevel();
         } catch (StatusRuntimeException e) {
             return 0;
-        } finally {
-            channel.shutdownNow();
         }
     }
 }

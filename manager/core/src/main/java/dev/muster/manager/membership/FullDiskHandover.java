@@ -2,18 +2,14 @@ package dev.muster.manager.membership;
 
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.muster.api.EpochRequest;
-import dev.muster.api.MembershipGrpc;
 import dev.muster.manager.loop.LeaderTerm;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Hands leadership to another manager when this one's disk is full, so that the cluster keeps accepting changes. A
@@ -24,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 public final class FullDiskHandover {
     private static final System.Logger LOG = System.getLogger(FullDiskHandover.class.getName());
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final long CALL_SECONDS = 2;
 
     private final LeaderTerm term;
     private final RaftGroup group;
@@ -43,17 +38,10 @@ public final class FullDiskHandover {
 
     /** Begins; ends with the term. */
     public void begin() {
-        term.fork("log-room", this::watch);
-    }
-
-    private void watch() {
-        try {
-            do {
-                look();
-            } while (!term.awaitClosed(PAUSE));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        term.repeat("log-room", PAUSE, () -> {
+            look();
+            return true;
+        });
     }
 
     private void look() {
@@ -92,16 +80,10 @@ public final class FullDiskHandover {
     }
 
     private boolean hasPlenty(String nodeId, String address) {
-        var channel = ManagerChannel.open(address, tls.client(nodeId), loops);
         try {
-            return MembershipGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
-                    .epoch(EpochRequest.getDefaultInstance())
-                    .getPlentyOfRoom();
+            return EpochCall.ask(address, tls.client(nodeId), loops).getPlentyOfRoom();
         } catch (StatusRuntimeException e) {
             return false;
-        } finally {
-            channel.shutdownNow();
         }
     }
 

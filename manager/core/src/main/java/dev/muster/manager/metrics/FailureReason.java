@@ -44,21 +44,17 @@ enum FailureReason {
      * fails.
      */
     static Optional<FailureReason> of(Task before, Task after, ClusterState state) {
-        if (TaskStates.ended(before) || !wanted(before)) {
+        if (TaskStates.ended(before) || TaskStates.stopRequested(before)) {
             return Optional.empty();
         }
         var now = after.getStatus().getState();
         if (now == TaskState.TASK_FAILED || now == TaskState.TASK_REJECTED) {
             return Optional.of(of(after.getStatus()));
         }
-        boolean givenUp = !TaskStates.ended(after) && !wanted(after);
+        boolean givenUp = !TaskStates.ended(after) && TaskStates.stopRequested(after);
         return givenUp && !after.getNodeId().isEmpty() && NodeEligibility.unreachable(state.node(after.getNodeId()))
                 ? Optional.of(NODE_LOST)
                 : Optional.empty();
-    }
-
-    private static boolean wanted(Task task) {
-        return TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
     }
 
     static FailureReason of(TaskStatus status) {

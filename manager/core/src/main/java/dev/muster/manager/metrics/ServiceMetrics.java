@@ -82,22 +82,13 @@ public final class ServiceMetrics {
         return new Row(
                 state.slots(service.getId()),
                 labels.hasOwn(service),
-                REPLICA_LABELS.with(stack, name, mode(service.getSpec())),
+                REPLICA_LABELS.with(stack, name, Replicas.mode(service.getSpec())),
                 (double) desired(service.getSpec(), counts),
                 (double) counts.getRunning(),
                 Optional.of(service.getUpdateStatus().getState())
                         .filter(update ->
                                 update != UpdateStatus.State.UNKNOWN && update != UpdateStatus.State.UNRECOGNIZED)
                         .map(update -> UPDATE_LABELS.with(stack, name, LetterCase.lower(update.name()))));
-    }
-
-    private static String mode(ServiceSpec spec) {
-        return switch (spec.getModeCase()) {
-            case REPLICATED, MODE_NOT_SET -> "replicated";
-            case GLOBAL -> "global";
-            case REPLICATED_JOB -> "replicated-job";
-            case GLOBAL_JOB -> "global-job";
-        };
     }
 
     private static long desired(ServiceSpec spec, ServiceCounts counts) {

@@ -10,6 +10,7 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 
 /**
@@ -50,6 +51,11 @@ public final class Dirtiness {
             return !pulled(task);
         }
         return true;
+    }
+
+    /** The same for a task of this state. */
+    public static boolean dirty(ClusterState state, Service service, Task task) {
+        return dirty(service, task, state.revision(task), state.node(task.getNodeId()));
     }
 
     /** Whether this change replaces all of a service's tasks, wherever they run. */

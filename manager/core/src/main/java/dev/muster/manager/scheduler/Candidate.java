@@ -2,8 +2,8 @@ package dev.muster.manager.scheduler;
 
 import dev.muster.api.GenericResource;
 import dev.muster.api.Node;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -108,7 +108,7 @@ final class Candidate {
     boolean hasFree(List<PortConfig> ports, Optional<Task> former) {
         var own = former.map(task -> Set.of(task.getId())).orElse(Set.of());
         return ports.stream()
-                .filter(Candidate::isOnHost)
+                .filter(PortAddresses::isOnHost)
                 .allMatch(port -> own.containsAll(hostPorts().getOrDefault(hostPort(port), Set.of())));
     }
 
@@ -213,14 +213,10 @@ final class Candidate {
 
     private static void hold(String taskId, List<PortConfig> ports, Map<HostPort, Set<String>> holders) {
         for (var port : ports) {
-            if (isOnHost(port)) {
+            if (PortAddresses.isOnHost(port)) {
                 holders.computeIfAbsent(hostPort(port), _ -> new HashSet<>()).add(taskId);
             }
         }
-    }
-
-    static boolean isOnHost(PortConfig port) {
-        return port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0;
     }
 
     private static HostPort hostPort(PortConfig port) {

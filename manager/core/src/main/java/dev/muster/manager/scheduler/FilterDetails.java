@@ -3,6 +3,7 @@ package dev.muster.manager.scheduler;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.Platform;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Resources;
 import dev.muster.manager.placement.Constraint;
@@ -141,7 +142,7 @@ final class FilterDetails {
         return "port "
                 + list(
                         ports.stream()
-                                .filter(Candidate::isOnHost)
+                                .filter(PortAddresses::isOnHost)
                                 .map(port -> port.getPublishedPort() + "/"
                                         + LetterCase.lower(
                                                 port.getProtocol().name().substring("PROTOCOL_".length())))

@@ -1,6 +1,7 @@
 package dev.muster.manager.scheduler;
 
 import dev.muster.api.NetworkAttachment;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.Resources;
 import dev.muster.api.ServiceRevision;
@@ -36,6 +37,6 @@ record TaskGroup(ServiceRevision revision, List<Task> tasks) {
     }
 
     boolean hasHostPorts() {
-        return ports().stream().anyMatch(Candidate::isOnHost);
+        return ports().stream().anyMatch(PortAddresses::isOnHost);
     }
 }

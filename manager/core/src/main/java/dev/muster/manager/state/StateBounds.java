@@ -10,7 +10,6 @@ import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import java.util.Comparator;
 import java.util.Optional;
@@ -184,8 +183,7 @@ public final class StateBounds {
                                 .filter(before -> wantsFewer(before.getSpec(), next.getSpec()))
                                 .isPresent();
             case Network next -> next.getPendingDelete();
-            case Task next ->
-                TaskStates.ended(next) || !TaskStates.before(next.getDesiredState(), TaskState.TASK_SHUTDOWN);
+            case Task next -> TaskStates.ended(next) || TaskStates.stopRequested(next);
             case Node next -> next.hasManagerStatus();
             default -> false;
         };

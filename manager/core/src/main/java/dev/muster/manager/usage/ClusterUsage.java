@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -75,16 +76,10 @@ public final class ClusterUsage {
 
     /** The last 15 minutes of a node in steps of ten seconds, oldest first; without the time in which it was silent. */
     public synchronized List<Point> history(String nodeId) {
-        histories.values().removeIf(this::old);
-        var kept = histories.get(nodeId);
-        if (kept == null) {
-            var told = leader.history(nodeId).orElseGet(() -> own.history(nodeId));
-            kept = new Kept<>(points(told, clock.instant()), nanoTime.getAsLong());
-            if (histories.size() < HISTORIES) {
-                histories.put(nodeId, kept);
-            }
-        }
-        return kept.value();
+        return cached(
+                histories,
+                nodeId,
+                () -> points(leader.history(nodeId).orElseGet(() -> own.history(nodeId)), clock.instant()));
     }
 
     /**
@@ -99,7 +94,8 @@ public final class ClusterUsage {
         }
         var request = TaskUsageHistoryRequest.newBuilder();
         byNode.values().forEach(request::addNodes);
-        var told = told(request.build());
+        var built = request.build();
+        var told = cached(taskHistories, built, () -> leader.history(built).orElseGet(() -> own.history(built)));
         var now = clock.instant();
         var histories = new HashMap<String, List<TaskPoint>>();
         for (Task task : tasks) {
@@ -111,13 +107,13 @@ public final class ClusterUsage {
         return histories;
     }
 
-    private TaskUsageHistoryResponse told(TaskUsageHistoryRequest request) {
-        taskHistories.values().removeIf(this::old);
-        var kept = taskHistories.get(request);
+    private <K, V> V cached(Map<K, Kept<V>> cache, K key, Supplier<V> load) {
+        cache.values().removeIf(this::old);
+        var kept = cache.get(key);
         if (kept == null) {
-            kept = new Kept<>(leader.history(request).orElseGet(() -> own.history(request)), nanoTime.getAsLong());
-            if (taskHistories.size() < HISTORIES) {
-                taskHistories.put(request, kept);
+            kept = new Kept<>(load.get(), nanoTime.getAsLong());
+            if (cache.size() < HISTORIES) {
+                cache.put(key, kept);
             }
         }
         return kept.value();

@@ -9,11 +9,11 @@ import dev.muster.api.GetUnlockKeyResponse;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.settings.ClusterSettings;
-import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.trust.RootUpdate;
 import dev.muster.manager.trust.TrustFailure;
 import dev.muster.pki.JoinToken;
@@ -38,7 +38,7 @@ public final class Clusters {
     }
 
     public GetClusterResponse get(GetClusterRequest request) {
-        var cluster = cluster(transactions.read());
+        var cluster = Lookup.cluster(transactions.read());
         if (request.getWithoutTokens()) {
             return GetClusterResponse.newBuilder()
                     .setCluster(Redaction.shown(cluster))
@@ -54,7 +54,7 @@ public final class Clusters {
     }
 
     public GetUnlockKeyResponse unlockKey(GetUnlockKeyRequest request) {
-        var key = cluster(transactions.read()).getUnlockKey();
+        var key = Lookup.cluster(transactions.read()).getUnlockKey();
         return GetUnlockKeyResponse.newBuilder()
                 .setUnlockKey(key.isEmpty() ? "" : new UnlockKey(key).text())
                 .build();
@@ -64,7 +64,7 @@ public final class Clusters {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             if (updated(request)) {
                 return UpdateClusterResponse.newBuilder()
-                        .setCluster(Redaction.shown(cluster(transactions.afterwards())))
+                        .setCluster(Redaction.shown(Lookup.cluster(transactions.afterwards())))
                         .build();
             }
         }
@@ -74,7 +74,7 @@ public final class Clusters {
     /** Turns autolock on. A cluster that is locked keeps its key. */
     public void lock() {
         transactions.commit("UpdateCluster", (state, changes) -> {
-            var cluster = cluster(state);
+            var cluster = Lookup.cluster(state);
             var updated =
                     cluster.toBuilder().setSpecChangedAfter(cluster.getMeta().getVersion());
             updated.getSpecBuilder().setAutolock(true);
@@ -87,12 +87,12 @@ public final class Clusters {
      * Returns false if the root has changed meanwhile: the effect of the new spec on the root must be computed again.
      */
     private boolean updated(UpdateClusterRequest request) {
-        var read = cluster(transactions.read());
+        var read = Lookup.cluster(transactions.read());
         VersionCheck.require(request.getVersion(), read.getMeta(), read.getSpecChangedAfter());
         // Done before the transaction, because it may call an external authority, which is slow.
         var wanted = request.hasSpec() ? Optional.of(wanted(read, request.getSpec())) : Optional.<Cluster>empty();
         return transactions.commit("UpdateCluster", (state, changes) -> {
-            var cluster = cluster(state);
+            var cluster = Lookup.cluster(state);
             VersionCheck.require(request.getVersion(), cluster.getMeta(), cluster.getSpecChangedAfter());
             if (wanted.isPresent() && !cluster.getRootCa().equals(read.getRootCa())) {
                 return false;
@@ -143,9 +143,5 @@ public final class Clusters {
             updated.getDataKeyRotationBuilder()
                     .setWanted(stored.getDataKeyRotation().getWanted() + 1);
         }
-    }
-
-    private static Cluster cluster(ClusterState state) {
-        return state.cluster().orElseThrow(() -> ControlFailure.unavailable("the cluster is not set up yet"));
     }
 }

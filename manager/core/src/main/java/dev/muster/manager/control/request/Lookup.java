@@ -1,5 +1,6 @@
 package dev.muster.manager.control.request;
 
+import dev.muster.api.Cluster;
 import dev.muster.api.Config;
 import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
@@ -25,6 +26,10 @@ import java.util.stream.Collectors;
  */
 public final class Lookup {
     private Lookup() {}
+
+    public static Cluster cluster(ClusterState state) {
+        return state.cluster().orElseThrow(() -> ControlFailure.unavailable("the cluster is not set up yet"));
+    }
 
     public static Service service(ClusterState state, String reference) {
         return required(

@@ -159,7 +159,7 @@ public final class Services {
                     && filters.prefix("id", service.getId())
                     && filters.namePrefix("name", annotations.getName())
                     && filters.labels("label", annotations.getLabelsMap())
-                    && filters.word("mode", mode(service.getSpec()), MODES)
+                    && filters.word("mode", Replicas.mode(service.getSpec()), MODES)
                     && filters.word("runtime", "container", RUNTIMES)) {
                 response.addServices(PausedUpdates.explained(state, Redaction.shown(service)));
                 response.putCounts(service.getId(), Counts.of(state, service));
@@ -246,7 +246,7 @@ public final class Services {
                 .equals(service.getSpec().getAnnotations().getName())) {
             throw ControlFailure.unimplemented("renaming services is not supported");
         }
-        if (!mode(spec).equals(mode(service.getSpec()))) {
+        if (!Replicas.mode(spec).equals(Replicas.mode(service.getSpec()))) {
             throw ControlFailure.unimplemented("service mode change is not allowed");
         }
     }
@@ -258,15 +258,6 @@ public final class Services {
             return service.getId();
         });
         return RemoveServiceResponse.getDefaultInstance();
-    }
-
-    public static String mode(ServiceSpec spec) {
-        return switch (spec.getModeCase()) {
-            case REPLICATED, MODE_NOT_SET -> "replicated";
-            case GLOBAL -> "global";
-            case REPLICATED_JOB -> "replicated-job";
-            case GLOBAL_JOB -> "global-job";
-        };
     }
 
     public static ServiceSpec withAuth(ServiceSpec spec, String registryAuth) {

@@ -271,7 +271,7 @@ final class StackPlan {
     }
 
     private void update(Service stored, ServiceSpec spec) {
-        if (!Services.mode(spec).equals(Services.mode(stored.getSpec()))) {
+        if (!Replicas.mode(spec).equals(Replicas.mode(stored.getSpec()))) {
             throw ControlFailure.unimplemented("service mode change is not allowed");
         }
         // A forced restart is not part of the file. A new deploy must keep the counter, or the tasks would restart

@@ -60,7 +60,7 @@ final class TaskTurnovers {
         long wanted = Replicas.of(service.getSpec());
         long surplus = Math.max(0, living.size() - wanted);
         var outdated = living.stream()
-                .filter(task -> isOutdated(state, service, task))
+                .filter(task -> Dirtiness.dirty(state, service, task))
                 .sorted(Comparator.comparingLong(Task::getSlot))
                 .toList();
         // The orchestrator chooses which tasks to stop, so it is not yet known which tasks remain to be replaced.
@@ -79,7 +79,7 @@ final class TaskTurnovers {
                 .filter(task ->
                         state.node(task.getNodeId()).orElseThrow().getSpec().getAvailability()
                                 == Availability.AVAILABILITY_ACTIVE)
-                .filter(task -> isOutdated(state, service, task))
+                .filter(task -> Dirtiness.dirty(state, service, task))
                 .sorted(Comparator.comparing(Task::getNodeId))
                 .map(task -> state.node(task.getNodeId())
                         .orElseThrow()
@@ -114,10 +114,6 @@ final class TaskTurnovers {
         var placement = spec.getTask().getPlacement();
         var constraints = Constraints.of(placement.getConstraintsList());
         return node -> constraints.matches(node) && Platforms.fits(placement.getPlatformsList(), node);
-    }
-
-    private static boolean isOutdated(ClusterState state, Service service, Task task) {
-        return Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId()));
     }
 
     /** @param places slots, or hosts, in the order in which updates take them */

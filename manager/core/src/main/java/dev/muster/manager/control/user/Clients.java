@@ -12,8 +12,8 @@ import dev.muster.api.RemoveClientRequest;
 import dev.muster.api.RemoveClientResponse;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.trust.ApiSigner;
 import dev.muster.manager.trust.TrustFailure;
 import dev.muster.pki.ApiCertificates;
@@ -65,7 +65,7 @@ public final class Clients {
         }
         var key = key(request);
         return transactions.commit("CreateClient", (state, changes) -> {
-            var cluster = cluster(state);
+            var cluster = Lookup.cluster(state);
             requireRoom(cluster, name);
             var certificate = signed(() -> signer.client(cluster, key, name, lifetime));
             var client = ApiClient.newBuilder()
@@ -113,14 +113,14 @@ public final class Clients {
 
     public ListClientsResponse list(ListClientsRequest request) {
         return ListClientsResponse.newBuilder()
-                .addAllClients(cluster(transactions.read()).getApiClientsList())
+                .addAllClients(Lookup.cluster(transactions.read()).getApiClientsList())
                 .build();
     }
 
     /** Removes a client. Its certificate is no longer accepted. */
     public RemoveClientResponse remove(RemoveClientRequest request) {
         transactions.commit("RemoveClient", (state, changes) -> {
-            var cluster = cluster(state);
+            var cluster = Lookup.cluster(state);
             var left = cluster.getApiClientsList().stream()
                     .filter(client -> !client.getName().equals(request.getName()))
                     .toList();
@@ -132,9 +132,5 @@ public final class Clients {
             return left.size();
         });
         return RemoveClientResponse.getDefaultInstance();
-    }
-
-    private static Cluster cluster(ClusterState state) {
-        return state.cluster().orElseThrow(() -> ControlFailure.unavailable("the cluster is not set up yet"));
     }
 }

@@ -4,8 +4,6 @@ import dev.muster.api.GenericResource;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
-import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
@@ -59,7 +57,7 @@ final class MisplacedTasks {
         switch (node.orElseThrow().getSpec().getAvailability()) {
             case AVAILABILITY_DRAIN ->
                 state.tasksByNode(nodeId).values().stream()
-                        .filter(task -> isThere(task) && !staysWithNode(task))
+                        .filter(task -> SlotTasks.isPlaced(task) && !staysWithNode(task))
                         .forEach(task -> misfits.put(task.getId(), DRAINED));
             case AVAILABILITY_ACTIVE -> measure(node.orElseThrow(), misfits);
             case AVAILABILITY_PAUSE, UNRECOGNIZED -> {}
@@ -72,7 +70,7 @@ final class MisplacedTasks {
         boolean described = node.getDescription().hasResources();
         var free = FreeResources.of(node);
         for (var task : state.tasksByNode(node.getId()).values()) {
-            if (!isThere(task)) {
+            if (!SlotTasks.isPlaced(task)) {
                 continue;
             }
             if (!staysWithNode(task) && isExcluded(task, node)) {
@@ -81,12 +79,6 @@ final class MisplacedTasks {
                 misfits.put(task.getId(), RESOURCES);
             }
         }
-    }
-
-    private static boolean isThere(Task task) {
-        return SlotTasks.alive(task)
-                && !TaskStates.ended(task)
-                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED);
     }
 
     private boolean staysWithNode(Task task) {

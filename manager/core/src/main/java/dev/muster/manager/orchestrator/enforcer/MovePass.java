@@ -120,7 +120,7 @@ final class MovePass {
         }
         var others = others(service, task);
         boolean mayWait = Mode.of(service) == Mode.REPLICATED
-                && runs(task)
+                && TaskStates.up(task)
                 && RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE;
         boolean startsFirst = service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST;
         if (!mayWait) {
@@ -249,11 +249,7 @@ final class MovePass {
      * Whether the other task runs and may stay; of two that both have to go, the one with the lower id stays longer.
      */
     private boolean takesOver(Task task, Task other) {
-        return runs(other) && (!misfits.include(other) || other.getId().compareTo(task.getId()) < 0);
-    }
-
-    private static boolean runs(Task task) {
-        return TaskStates.up(task);
+        return TaskStates.up(other) && (!misfits.include(other) || other.getId().compareTo(task.getId()) < 0);
     }
 
     private static Task stopped(Task task, String reason) {

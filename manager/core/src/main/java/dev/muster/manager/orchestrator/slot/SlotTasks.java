@@ -57,7 +57,7 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
 
     /** Whether managers want the task to run, now or soon, or to run to completion. */
     public static boolean alive(Task task) {
-        return TaskStates.before(task.getDesiredState(), TaskState.TASK_SHUTDOWN);
+        return !TaskStates.stopRequested(task);
     }
 
     /**
@@ -179,7 +179,7 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
     }
 
     public static boolean isDirty(ClusterState state, Service service, Task task) {
-        return Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId()));
+        return Dirtiness.dirty(state, service, task);
     }
 
     /**
@@ -215,5 +215,12 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
                     TASK_ORPHANED,
                     UNRECOGNIZED -> false;
         };
+    }
+
+    /** Whether the task was admitted to a node, and is meant to stay there. */
+    public static boolean isPlaced(Task task) {
+        return alive(task)
+                && !TaskStates.ended(task)
+                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED);
     }
 }

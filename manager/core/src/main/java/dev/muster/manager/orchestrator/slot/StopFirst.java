@@ -1,7 +1,6 @@
 package dev.muster.manager.orchestrator.slot;
 
-import dev.muster.api.PortConfig;
-import dev.muster.api.PublishMode;
+import dev.muster.api.PortAddresses;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -23,14 +22,10 @@ public final class StopFirst {
     /** Whether the task can stay until its successor is prepared. If not, it has to stop immediately. */
     public static boolean canWait(ClusterState state, Task old) {
         return state.featureLevel() >= FEATURE_LEVEL
-                && (state.revision(old).getEndpoint().getPortsList().stream().noneMatch(StopFirst::isOnHost)
+                && (state.revision(old).getEndpoint().getPortsList().stream().noneMatch(PortAddresses::isOnHost)
                         || state.node(old.getNodeId())
                                 .map(node -> node.getDescription().getFeatureLevel() >= FEATURE_LEVEL)
                                 .orElse(true));
-    }
-
-    private static boolean isOnHost(PortConfig port) {
-        return port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0;
     }
 
     /** The old task, marked to stop when this successor, or one that replaces it, is prepared. */

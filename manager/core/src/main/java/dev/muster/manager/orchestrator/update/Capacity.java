@@ -5,8 +5,6 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
-import dev.muster.api.TaskStates;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
@@ -110,7 +108,7 @@ final class Capacity {
         Set<PortKey> taken = new HashSet<>();
         long ofService = 0;
         for (var task : state.tasksByNode(node.getId()).values()) {
-            if (isWanted(task) && !without.contains(task.getId()) && !StopFirst.sharesPlace(state, task)) {
+            if (SlotTasks.isPlaced(task) && !without.contains(task.getId()) && !StopFirst.sharesPlace(state, task)) {
                 var revision = state.revision(task);
                 var reserved = revision.getTask().getResources().getReservations();
                 free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
@@ -131,12 +129,6 @@ final class Capacity {
             found++;
         }
         return found;
-    }
-
-    private static boolean isWanted(Task task) {
-        return SlotTasks.alive(task)
-                && !TaskStates.ended(task)
-                && !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED);
     }
 
     private static List<PortConfig> hostPorts(List<PortConfig> ports) {

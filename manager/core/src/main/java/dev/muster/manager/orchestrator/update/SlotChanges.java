@@ -68,7 +68,7 @@ final class SlotChanges {
         }
         var task = upToDate.get();
         note(slot.slot(), task, mark.build());
-        if (runs(task) || (!startsFirst && slot.waitingBeside(task).isEmpty())) {
+        if (TaskStates.up(task) || (!startsFirst && slot.waitingBeside(task).isEmpty())) {
             stopOthers(slot, task);
         }
     }
@@ -94,7 +94,7 @@ final class SlotChanges {
 
     /** Ends the old tasks of a slot in which the new one runs. */
     void retireOld(SlotTasks slot) {
-        slot.upToDate(state, service).filter(SlotChanges::runs).ifPresent(task -> stopOthers(slot, task));
+        slot.upToDate(state, service).filter(TaskStates::up).ifPresent(task -> stopOthers(slot, task));
     }
 
     /**
@@ -209,9 +209,5 @@ final class SlotChanges {
 
     private ChangeSetBuilder of(Slot slot) {
         return changes.computeIfAbsent(slot, _ -> new ChangeSetBuilder(now, UpdateRun.ORIGIN).require(service));
-    }
-
-    private static boolean runs(Task task) {
-        return TaskStates.up(task);
     }
 }
