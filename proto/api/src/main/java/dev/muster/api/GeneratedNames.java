@@ -27,12 +27,12 @@ public final class GeneratedNames {
     /** Returns a name that is not taken. If free names are hard to find, a number is appended. */
     public static String free(Predicate<String> taken, RandomGenerator random) {
         for (var attempt = 1; attempt < ATTEMPTS; attempt++) {
-            var name = invent(random);
+            var name = generate(random);
             if (!taken.test(name)) {
                 return name;
             }
         }
-        var name = invent(random);
+        var name = generate(random);
         var number = 2;
         while (taken.test(name + number)) {
             number++;
@@ -44,7 +44,7 @@ public final class GeneratedNames {
         return List.of(text.strip().split("\\s+", -1));
     }
 
-    private static String invent(RandomGenerator random) {
+    private static String generate(RandomGenerator random) {
         return ADJECTIVES.get(random.nextInt(ADJECTIVES.size())) + "_" + SURNAMES.get(random.nextInt(SURNAMES.size()));
     }
 }

@@ -71,7 +71,7 @@ final class LogDrivers {
         return new Rotation(
                 options.size(prefix + "max-size", size),
                 (int) options.number(prefix + "max-file", files, 1, MAX_FILES),
-                options.truth(prefix + "compress", compress));
+                options.flag(prefix + "compress", compress));
     }
 
     private long maxWaitingBytes() {
@@ -79,7 +79,7 @@ final class LogDrivers {
     }
 
     private LogTarget target(Address address, LogTarget.Format format, Tls tls, Timing timing) {
-        return new LogTarget(address, format, tls, timing, !options.truth("cache-disabled", false), maxWaitingBytes());
+        return new LogTarget(address, format, tls, timing, !options.flag("cache-disabled", false), maxWaitingBytes());
     }
 
     private LogTarget syslog() {
@@ -102,7 +102,7 @@ final class LogDrivers {
                 options.text("syslog-tls-ca-cert", ""),
                 options.text("syslog-tls-cert", ""),
                 options.text("syslog-tls-key", ""),
-                options.truth("syslog-tls-skip-verify", false));
+                options.flag("syslog-tls-skip-verify", false));
         options.require(
                 tls.certificate().isEmpty() == tls.key().isEmpty(),
                 "syslog-tls-key",
@@ -117,15 +117,15 @@ final class LogDrivers {
 
     private LogTarget fluentd() {
         var schemes = Map.of("", Transport.TCP, "tcp", Transport.TCP, "tls", Transport.TLS, "unix", Transport.UNIX);
-        options.truth("fluentd-async", true);
-        options.truth("fluentd-async-connect", true);
+        options.flag("fluentd-async", true);
+        options.flag("fluentd-async-connect", true);
         options.size("fluentd-buffer-limit", "1m");
         options.number("fluentd-max-retries", 0, 0, 0xffffffffL);
         return target(
                 options.address("fluentd-address", "", schemes, FLUENTD_PORT),
                 new LogTarget.Fluentd(
-                        options.truth("fluentd-sub-second-precision", false),
-                        options.truth("fluentd-request-ack", false)),
+                        options.flag("fluentd-sub-second-precision", false),
+                        options.flag("fluentd-request-ack", false)),
                 Tls.USUAL,
                 new Timing(
                         options.time("fluentd-retry-wait", Timing.USUAL.firstRetry()),

@@ -47,18 +47,18 @@ final class LogOptionValues {
         return value;
     }
 
-    boolean truth(String option, boolean usual) {
+    boolean flag(String option, boolean usual) {
         var value = text(option, Boolean.toString(usual)).strip();
         require(value.matches("(?i)[01tf]|true|false"), option, "true or false");
         return value.matches("(?i)[1t].*");
     }
 
-    long number(String option, long usual, long least, long most) {
+    long number(String option, long usual, long least, long maximum) {
         var value = text(option, Long.toString(usual)).strip();
         require(
-                value.matches("-?\\d{1,18}") && Long.parseLong(value) >= least && Long.parseLong(value) <= most,
+                value.matches("-?\\d{1,18}") && Long.parseLong(value) >= least && Long.parseLong(value) <= maximum,
                 option,
-                "a number from " + least + " to " + most);
+                "a number from " + least + " to " + maximum);
         return Long.parseLong(value);
     }
 

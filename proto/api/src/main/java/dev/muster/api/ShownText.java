@@ -25,7 +25,7 @@ public final class ShownText {
         }
         var shown = new StringBuilder(text.length() + 16);
         text.chars().forEach(one -> {
-            if (!isObeyed(one, lines)) {
+            if (!isControl(one, lines)) {
                 shown.append((char) one);
             } else {
                 shown.append(
@@ -43,14 +43,14 @@ public final class ShownText {
     /** Uses a loop instead of a stream, because tables call this for each cell. */
     private static boolean isHarmless(String text, boolean lines) {
         for (int i = 0; i < text.length(); i++) {
-            if (isObeyed(text.charAt(i), lines)) {
+            if (isControl(text.charAt(i), lines)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean isObeyed(int character, boolean lines) {
+    private static boolean isControl(int character, boolean lines) {
         boolean layout = lines && (character == '\n' || character == '\t');
         return !layout && (Character.isISOControl(character) || turnsDirection(character));
     }

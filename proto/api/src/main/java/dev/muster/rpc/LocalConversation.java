@@ -13,25 +13,25 @@ public final class LocalConversation<S, H> implements Conversation<S, H> {
     /** The number of messages that may wait to be received. */
     private static final int AHEAD = 4;
 
-    private final Way<S> said;
-    private final Way<H> heard;
+    private final Pipe<S> outgoing;
+    private final Pipe<H> incoming;
 
-    private LocalConversation(Way<S> said, Way<H> heard) {
-        this.said = said;
-        this.heard = heard;
+    private LocalConversation(Pipe<S> outgoing, Pipe<H> incoming) {
+        this.outgoing = outgoing;
+        this.incoming = incoming;
     }
 
     /** Both sides. */
     public record Pair<Q, R>(Conversation<Q, R> asking, Conversation<R, Q> answering) {}
 
     public static <Q, R> Pair<Q, R> open() {
-        var questions = new Way<Q>();
-        var answers = new Way<R>();
-        return new Pair<>(new LocalConversation<>(questions, answers), new LocalConversation<>(answers, questions));
+        var requests = new Pipe<Q>();
+        var answers = new Pipe<R>();
+        return new Pair<>(new LocalConversation<>(requests, answers), new LocalConversation<>(answers, requests));
     }
 
     /** The messages of one direction. */
-    private static final class Way<T> {
+    private static final class Pipe<T> {
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition changed = lock.newCondition();
         private final Deque<T> messages = new ArrayDeque<>();
@@ -102,22 +102,22 @@ public final class LocalConversation<S, H> implements Conversation<S, H> {
 
     @Override
     public void send(S message) throws IOException {
-        said.put(message);
+        outgoing.put(message);
     }
 
     @Override
     public Optional<H> next() throws IOException {
-        return heard.take();
+        return incoming.take();
     }
 
     @Override
     public void end() {
-        said.end();
+        outgoing.end();
     }
 
     @Override
     public void close() {
-        said.breakOff();
-        heard.breakOff();
+        outgoing.breakOff();
+        incoming.breakOff();
     }
 }

@@ -106,7 +106,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         body = incoming;
         current = exchange;
         if (HttpUtil.is100ContinueExpected(request)) {
-            unattended(channel.writeAndFlush(new DefaultFullHttpResponse(
+            ignoreResult(channel.writeAndFlush(new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER)));
         }
         boolean keep = staysOpenAfter(request);
@@ -173,7 +173,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 Unpooled.copiedBuffer("{\"message\":\"malformed HTTP request\"}", StandardCharsets.UTF_8));
         response.headers().set("Content-Type", "application/json").set("Connection", "close");
         HttpUtil.setContentLength(response, response.content().readableBytes());
-        unattended(channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE));
+        ignoreResult(channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE));
     }
 
     @Override
@@ -209,7 +209,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             body = input;
             // When the codec is removed, it emits the bytes after the request as raw buffers.
             channel.pipeline().remove(HttpServerCodec.class);
-            unattended(channel.writeAndFlush(Unpooled.copiedBuffer(head, StandardCharsets.ISO_8859_1)));
+            ignoreResult(channel.writeAndFlush(Unpooled.copiedBuffer(head, StandardCharsets.ISO_8859_1)));
             while (!early.isEmpty()) {
                 if (early.removeFirst() instanceof HttpContent content) {
                     input.offer(content.content());
@@ -228,7 +228,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /** Netty drops the bytes that still wait for the client when a direction ends, so the end queues behind them. */
     private void whenSent(Supplier<Future<?>> ending) {
-        unattended(channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> unattended(ending.get())));
+        ignoreResult(channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> ignoreResult(ending.get())));
     }
 
     @Override
@@ -246,7 +246,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             } else {
                 gone();
                 if (current == null) {
-                    unattended(context.close());
+                    ignoreResult(context.close());
                 }
             }
         }
@@ -273,11 +273,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        unattended(context.close());
+        ignoreResult(context.close());
     }
 
     /** For operations that no caller waits for. A failure closes the channel, which notifies all its users. */
-    static void unattended(Future<?> operation) {
+    static void ignoreResult(Future<?> operation) {
         Objects.requireNonNull(operation);
     }
 }

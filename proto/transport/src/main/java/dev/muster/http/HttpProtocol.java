@@ -36,12 +36,12 @@ public final class HttpProtocol {
     /**
      * Serves the channel from now on.
      *
-     * @param patience the timeouts for a client on a network; empty for root on a unix socket, who has no timeouts
+     * @param timeouts the timeouts for a client on a network; empty for root on a unix socket, who has no timeouts
      */
-    public void speak(Channel channel, Optional<ClientTimeouts> patience) {
-        var timer = patience.map(times -> new RequestTimer(channel, times));
+    public void speak(Channel channel, Optional<ClientTimeouts> timeouts) {
+        var timer = timeouts.map(times -> new RequestTimer(channel, times));
         timer.ifPresent(channel.pipeline()::addLast);
-        int headerBytes = patience.isPresent() ? MAX_REMOTE_HEADERS_BYTES : MAX_HEADERS_BYTES;
+        int headerBytes = timeouts.isPresent() ? MAX_REMOTE_HEADERS_BYTES : MAX_HEADERS_BYTES;
         channel.pipeline()
                 .addLast(new HttpServerCodec(MAX_LINE_BYTES, headerBytes, MAX_CHUNK_BYTES))
                 .addLast(new Connection(channel, handlers, this, timer));

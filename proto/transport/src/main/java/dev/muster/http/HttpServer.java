@@ -47,7 +47,7 @@ public final class HttpServer implements AutoCloseable {
     private final ExecutorService handlers = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("http-", 0).factory());
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final ConnectionLimits visitors = new ConnectionLimits();
+    private final ConnectionLimits limits = new ConnectionLimits();
     private final HttpProtocol protocol;
 
     public HttpServer(Handler root) {
@@ -61,23 +61,24 @@ public final class HttpServer implements AutoCloseable {
      */
     public synchronized void listen(Path socket) {
         // Bind in a private directory: a new socket is open to everyone until its mode is set.
-        Path closet = socket.resolveSibling(".new");
-        Path unseen = closet.resolve("s");
+        Path privateDirectory = socket.resolveSibling(".new");
+        Path temporary = privateDirectory.resolve("s");
         try {
             if (hasListener(socket)) {
                 throw new IOException("another program listens there");
             }
-            Files.deleteIfExists(unseen);
-            Files.deleteIfExists(closet);
+            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(privateDirectory);
             Files.createDirectory(
-                    closet, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    privateDirectory,
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             bind(
                     EpollServerDomainSocketChannel::new,
-                    new DomainSocketAddress(unseen.toString()),
+                    new DomainSocketAddress(temporary.toString()),
                     channel -> serve(channel, Optional.empty()));
-            Files.setPosixFilePermissions(unseen, PosixFilePermissions.fromString("rw-------"));
-            Files.move(unseen, socket, StandardCopyOption.ATOMIC_MOVE);
-            Files.delete(closet);
+            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
+            Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);
+            Files.delete(privateDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen on " + socket + ": " + e.getMessage(), e);
         }
@@ -127,11 +128,11 @@ public final class HttpServer implements AutoCloseable {
     private InetSocketAddress bind(InetSocketAddress address, Predicate<InetAddress> proxies, Consumer<Channel> first) {
         try {
             return (InetSocketAddress) bind(HttpServer::ipv4Listener, address, channel -> {
-                        if (welcome(channel, proxies)) {
+                        if (admit(channel, proxies)) {
                             first.accept(channel);
                             serve(channel, Optional.of(ClientTimeouts.USUAL));
                         } else {
-                            Connection.unattended(channel.close());
+                            Connection.ignoreResult(channel.close());
                         }
                     })
                     .localAddress();
@@ -145,24 +146,24 @@ public final class HttpServer implements AutoCloseable {
         return new EpollServerSocketChannel(SocketProtocolFamily.INET);
     }
 
-    private boolean welcome(Channel channel, Predicate<InetAddress> proxies) {
+    private boolean admit(Channel channel, Predicate<InetAddress> proxies) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress peer)) {
             return false;
         }
         InetAddress from = peer.getAddress();
-        boolean entered = proxies.test(from) ? visitors.enterByProxy(from) : visitors.enter(from);
+        boolean entered = proxies.test(from) ? limits.enterByProxy(from) : limits.enter(from);
         if (entered) {
-            Connection.unattended(channel.closeFuture().addListener(_ -> visitors.leave(from)));
+            Connection.ignoreResult(channel.closeFuture().addListener(_ -> limits.leave(from)));
         }
         return entered;
     }
 
-    private void serve(Channel channel, Optional<ClientTimeouts> patience) {
-        protocol.speak(channel, patience);
+    private void serve(Channel channel, Optional<ClientTimeouts> timeouts) {
+        protocol.speak(channel, timeouts);
         connections.add(channel);
     }
 
-    private Channel bind(ChannelFactory<ServerChannel> listener, SocketAddress address, Consumer<Channel> welcoming)
+    private Channel bind(ChannelFactory<ServerChannel> listener, SocketAddress address, Consumer<Channel> initializer)
             throws IOException {
         var bound = new ServerBootstrap()
                 .group(events)
@@ -172,7 +173,7 @@ public final class HttpServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        welcoming.accept(channel);
+                        initializer.accept(channel);
                     }
                 })
                 .bind(address)

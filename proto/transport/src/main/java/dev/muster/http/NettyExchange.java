@@ -191,7 +191,7 @@ final class NettyExchange implements Exchange {
     /** Closes the connection. A streamed response that is complete is sent to its end first. */
     void closeWhenSent() {
         streamEnd.ifPresentOrElse(
-                end -> Connection.unattended(end.addListener(ChannelFutureListener.CLOSE)), this::abort);
+                end -> Connection.ignoreResult(end.addListener(ChannelFutureListener.CLOSE)), this::abort);
     }
 
     @Override
@@ -235,7 +235,7 @@ final class NettyExchange implements Exchange {
 
     @Override
     public void abort() {
-        Connection.unattended(connection.channel().close());
+        Connection.ignoreResult(connection.channel().close());
     }
 
     @Override

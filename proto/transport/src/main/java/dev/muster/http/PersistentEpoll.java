@@ -21,10 +21,10 @@ record PersistentEpoll(IoHandler epoll) implements IoHandler {
 
     @Override
     public IoRegistration register(IoHandle socket) throws Exception {
-        return new Lasting(epoll.register(socket));
+        return new PersistentRegistration(epoll.register(socket));
     }
 
-    private record Lasting(IoRegistration registration) implements IoRegistration {
+    private record PersistentRegistration(IoRegistration registration) implements IoRegistration {
         /**
          * Replaces an empty set of events with EPOLLET, so that a peer that hangs up wakes the loop once and not
          * endlessly.

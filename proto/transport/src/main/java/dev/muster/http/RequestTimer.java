@@ -14,25 +14,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestTimer extends ChannelInboundHandlerAdapter {
     private final Channel channel;
-    private final ClientTimeouts patience;
+    private final ClientTimeouts timeouts;
     private @Nullable Future<?> closing;
     private boolean idle;
 
-    RequestTimer(Channel channel, ClientTimeouts patience) {
+    RequestTimer(Channel channel, ClientTimeouts timeouts) {
         this.channel = channel;
-        this.patience = patience;
+        this.timeouts = timeouts;
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        closeAfter(patience.head());
+        closeAfter(timeouts.head());
         context.fireChannelActive();
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
         if (idle) {
-            closeAfter(patience.head());
+            closeAfter(timeouts.head());
         }
         context.fireChannelRead(bytes);
     }
@@ -45,7 +45,7 @@ final class RequestTimer extends ChannelInboundHandlerAdapter {
 
     /** A request is answered, and the next one may come. */
     void awaitNext() {
-        closeAfter(patience.idle());
+        closeAfter(timeouts.idle());
         idle = true;
     }
 
@@ -60,6 +60,6 @@ final class RequestTimer extends ChannelInboundHandlerAdapter {
     private void closeAfter(Duration time) {
         stop();
         closing = channel.eventLoop()
-                .schedule(() -> Connection.unattended(channel.close()), time.toMillis(), TimeUnit.MILLISECONDS);
+                .schedule(() -> Connection.ignoreResult(channel.close()), time.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -54,7 +54,7 @@ public final class CertificateRenewer implements AutoCloseable {
         /** A renewal was requested. */
         ASKED,
         /** Another signer or root is wanted. The certificate may already match it. */
-        TOLD,
+        NOTIFIED,
         CLOSED
     }
 
@@ -72,7 +72,7 @@ public final class CertificateRenewer implements AutoCloseable {
     private final Thread thread;
     private volatile Consumer<NodeIdentity> onRenewed = _ -> {};
     private boolean asked;
-    private boolean told;
+    private boolean notified;
     private String signer = "";
     private @Nullable TrustRoots roots;
     private boolean closed;
@@ -129,7 +129,7 @@ public final class CertificateRenewer implements AutoCloseable {
     public void wantSigner(String key) {
         lock.lock();
         try {
-            told = told || !key.equals(signer);
+            notified = notified || !key.equals(signer);
             signer = key;
             woken.signalAll();
         } finally {
@@ -144,7 +144,7 @@ public final class CertificateRenewer implements AutoCloseable {
     public void wantRoots(TrustRoots wanted) {
         lock.lock();
         try {
-            told = told || !wanted.equals(tls.identity().roots());
+            notified = notified || !wanted.equals(tls.identity().roots());
             roots = wanted;
             woken.signalAll();
         } finally {
@@ -168,7 +168,7 @@ public final class CertificateRenewer implements AutoCloseable {
         var wake = awaitDue();
         while (wake != Wake.CLOSED) {
             adopt();
-            var renewed = (wake == Wake.TOLD && !wanted()) || renew();
+            var renewed = (wake == Wake.NOTIFIED && !wanted()) || renew();
             wake = renewed && !wanted() ? awaitDue() : await(untilRetry(tls.identity()));
         }
     }
@@ -303,12 +303,12 @@ public final class CertificateRenewer implements AutoCloseable {
         lock.lock();
         try {
             var left = wait.toNanos();
-            while (!closed && !asked && !told && left > 0) {
+            while (!closed && !asked && !notified && left > 0) {
                 left = woken.awaitNanos(left);
             }
-            var wake = closed ? Wake.CLOSED : asked ? Wake.ASKED : told ? Wake.TOLD : Wake.OVER;
+            var wake = closed ? Wake.CLOSED : asked ? Wake.ASKED : notified ? Wake.NOTIFIED : Wake.OVER;
             asked = false;
-            told = false;
+            notified = false;
             return wake;
         } catch (InterruptedException e) {
             return Wake.CLOSED;

@@ -93,7 +93,7 @@ public final class Enrollment {
     }
 
     private TrustRoots fetchRoots(ManagerAddress address, JoinToken token) {
-        var channel = ManagerChannel.brief(address, TlsContexts.anonymous(EnrollmentTrust.anyServer()));
+        var channel = ManagerChannel.shortLived(address, TlsContexts.anonymous(EnrollmentTrust.anyServer()));
         try {
             var response = NodeCaGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(CALL_TIMEOUT)
@@ -114,7 +114,7 @@ public final class Enrollment {
 
     private static IssueCertificateResponse issue(
             ManagerAddress address, SslContext tls, IssueCertificateRequest request) {
-        var channel = ManagerChannel.brief(address, tls);
+        var channel = ManagerChannel.shortLived(address, tls);
         try {
             return NodeCaGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(CALL_TIMEOUT)

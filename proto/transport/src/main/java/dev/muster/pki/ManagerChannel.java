@@ -43,7 +43,7 @@ public final class ManagerChannel {
     }
 
     /** A channel for a few calls. It uses gRPC's shared event loops, which gRPC stops when nothing uses them. */
-    static ManagedChannel brief(ManagerAddress address, SslContext tls) {
+    static ManagedChannel shortLived(ManagerAddress address, SslContext tls) {
         return builder(address, tls).build();
     }
 

@@ -28,7 +28,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     private final Supplier<ClusterState> state;
 
     /** The open streams. Unary calls are not tracked: they get their one answer, or none. */
-    private final Set<CancellableCall<?, ?>> standing = ConcurrentHashMap.newKeySet();
+    private final Set<CancellableCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
 
     public AccessInterceptor(String clusterId, Supplier<ClusterState> state) {
         this.clusterId = clusterId;
@@ -40,17 +40,17 @@ public final class AccessInterceptor implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         var caller = ofThisCluster(Caller.of(call.getAttributes()));
         if (call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY) {
-            return letThrough(call, caller, headers, next).orElseGet(AccessInterceptor::deaf);
+            return letThrough(call, caller, headers, next).orElseGet(AccessInterceptor::noListener);
         }
         var stream = new CancellableCall<>(call, caller.identity());
         var service = letThrough(stream, caller, headers, next);
         if (service.isEmpty()) {
-            return deaf();
+            return noListener();
         }
-        standing.add(stream);
+        streams.add(stream);
         // If the node was removed or demoted meanwhile, either this check or the watch thread notices it.
         cutIfRefused(stream);
-        return stream.heardBy(service.get(), () -> standing.remove(stream));
+        return stream.wrap(service.get(), () -> streams.remove(stream));
     }
 
     private <Q, R> Optional<ServerCall.Listener<Q>> letThrough(
@@ -63,13 +63,13 @@ public final class AccessInterceptor implements ServerInterceptor {
         return Optional.of(Contexts.interceptCall(caller.within(Context.current()), call, headers, next));
     }
 
-    private static <Q> ServerCall.Listener<Q> deaf() {
+    private static <Q> ServerCall.Listener<Q> noListener() {
         return new ServerCall.Listener<>() {};
     }
 
     /** Ends the streams that would not be let through any more. */
     void cutWhatIsRefused() {
-        standing.forEach(this::cutIfRefused);
+        streams.forEach(this::cutIfRefused);
     }
 
     private void cutIfRefused(CancellableCall<?, ?> stream) {

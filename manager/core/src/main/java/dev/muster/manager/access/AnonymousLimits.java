@@ -28,9 +28,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits callers that have shown no certificate ("strangers"). They must be let in, since a node has no certificate
+ * Limits callers that have shown no certificate. They must be let in, since a node has no certificate
  * before it joins. But joining takes only two small requests, and the port is open to everybody. Every connection
- * begins as a stranger. Any thread.
+ * begins as anonymous. Any thread.
  */
 public final class AnonymousLimits {
     /** Simultaneous connections: many nodes may reconnect at the same time, even from one address. */
@@ -39,46 +39,46 @@ public final class AnonymousLimits {
     static final int MAX_OF_AN_ADDRESS = 256;
 
     /** Joining takes a second, or a few seconds if an external CA signs. */
-    private static final Duration STAY = Duration.ofSeconds(30);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(30);
 
     /** Total for one connection. A certificate request needs much less. */
     static final long MAX_BYTES = 64 * 1024;
 
     public static final int MAX_CALLS = 4;
 
-    private static final Attributes.Key<Visit> VISIT = Attributes.Key.create("muster-visit");
+    private static final Attributes.Key<Usage> USAGE = Attributes.Key.create("muster-visit");
 
     private final Map<InetAddress, Integer> addresses = new HashMap<>();
-    private final Map<SocketAddress, InetAddress> visitors = new HashMap<>();
+    private final Map<SocketAddress, InetAddress> peers = new HashMap<>();
 
-    /** The bytes and calls that one stranger's connection has used so far. */
-    private record Visit(AtomicLong bytes, AtomicInteger calls) {}
+    /** The bytes and calls that one anonymous connection has used so far. */
+    private record Usage(AtomicLong bytes, AtomicInteger calls) {}
 
     /** Makes the server apply these limits to each connection, call and message. */
     public void guard(NettyServerBuilder server) {
         server.channelFactory(() -> {
                     // Netty's default socket would accept IPv6 on 0.0.0.0 too. Guards and firewall rules cover IPv4.
                     var listening = new EpollServerSocketChannel(SocketProtocolFamily.INET);
-                    listening.pipeline().addFirst(new Entrance());
+                    listening.pipeline().addFirst(new AcceptHandler());
                     return listening;
                 })
-                .addTransportFilter(new Introductions())
+                .addTransportFilter(new HandshakeFilter())
                 .addStreamTracerFactory(new Meters())
                 .intercept(new CallCount());
     }
 
     synchronized boolean enter(InetSocketAddress peer) {
-        if (visitors.size() >= MAX || addresses.getOrDefault(peer.getAddress(), 0) >= MAX_OF_AN_ADDRESS) {
+        if (peers.size() >= MAX || addresses.getOrDefault(peer.getAddress(), 0) >= MAX_OF_AN_ADDRESS) {
             return false;
         }
-        visitors.put(peer, peer.getAddress());
+        peers.put(peer, peer.getAddress());
         addresses.merge(peer.getAddress(), 1, Integer::sum);
         return true;
     }
 
-    /** The peer has disconnected or shown a certificate. Returns true if it was a stranger until now. */
+    /** The peer has disconnected or shown a certificate. Returns true if it was anonymous until now. */
     synchronized boolean leave(SocketAddress peer) {
-        var address = visitors.remove(peer);
+        var address = peers.remove(peer);
         if (address == null) {
             return false;
         }
@@ -87,16 +87,16 @@ public final class AnonymousLimits {
     }
 
     /** The handler of the listening socket: sees each connection first. */
-    private final class Entrance extends ChannelInboundHandlerAdapter {
+    private final class AcceptHandler extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object connection) {
-            ((Channel) connection).pipeline().addFirst(new Attendant());
+            ((Channel) connection).pipeline().addFirst(new ConnectionHandler());
             context.fireChannelRead(connection);
         }
     }
 
     /** The handler of one connection. */
-    private final class Attendant extends ChannelInboundHandlerAdapter {
+    private final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             var peer = (InetSocketAddress) context.channel().remoteAddress();
@@ -112,14 +112,14 @@ public final class AnonymousLimits {
                                     var _ = context.close();
                                 }
                             },
-                            STAY.toMillis(),
+                            MAX_DURATION.toMillis(),
                             TimeUnit.MILLISECONDS);
             context.fireChannelActive();
         }
     }
 
     /** The filter that runs after each handshake. */
-    private final class Introductions extends ServerTransportFilter {
+    private final class HandshakeFilter extends ServerTransportFilter {
         @Override
         public Attributes transportReady(Attributes transport) {
             var session = transport.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
@@ -128,7 +128,7 @@ public final class AnonymousLimits {
                 return transport;
             }
             return transport.toBuilder()
-                    .set(VISIT, new Visit(new AtomicLong(), new AtomicInteger()))
+                    .set(USAGE, new Usage(new AtomicLong(), new AtomicInteger()))
                     .build();
         }
     }
@@ -142,17 +142,17 @@ public final class AnonymousLimits {
 
     /** Meters one call. If it throws, gRPC ends the call, as it does for a message that is too large. */
     private static final class Meter extends ServerStreamTracer {
-        private volatile Optional<Visit> visit = Optional.empty();
+        private volatile Optional<Usage> usage = Optional.empty();
 
         /** Comes before anything of the call is read. */
         @Override
         public void serverCallStarted(ServerCallInfo<?, ?> call) {
-            visit = Optional.ofNullable(call.getAttributes().get(VISIT));
+            usage = Optional.ofNullable(call.getAttributes().get(USAGE));
         }
 
         @Override
         public void inboundWireSize(long bytes) {
-            visit.ifPresent(one -> {
+            usage.ifPresent(one -> {
                 if (one.bytes().addAndGet(bytes) > MAX_BYTES) {
                     throw Status.RESOURCE_EXHAUSTED
                             .withDescription("without a certificate no more than " + MAX_BYTES + " bytes are read")
@@ -166,8 +166,8 @@ public final class AnonymousLimits {
         @Override
         public <Q, R> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-            var visit = call.getAttributes().get(VISIT);
-            if (visit != null && visit.calls().incrementAndGet() > MAX_CALLS) {
+            var usage = call.getAttributes().get(USAGE);
+            if (usage != null && usage.calls().incrementAndGet() > MAX_CALLS) {
                 call.close(
                         Status.RESOURCE_EXHAUSTED.withDescription(
                                 "without a certificate a connection may make only " + MAX_CALLS + " calls"),

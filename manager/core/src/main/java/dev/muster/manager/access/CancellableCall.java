@@ -72,7 +72,7 @@ final class CancellableCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
      *
      * @param over called when the call has ended, for any reason
      */
-    ServerCall.Listener<Q> heardBy(ServerCall.Listener<Q> service, Runnable over) {
+    ServerCall.Listener<Q> wrap(ServerCall.Listener<Q> service, Runnable over) {
         return new SimpleForwardingServerCallListener<>(service) {
             @Override
             public void onMessage(Q message) {

@@ -91,10 +91,10 @@ public final class RootRotationLoop implements ControlLoop {
     }
 
     private Decision renew(Cluster cluster, List<Node> behind, String key, Instant now) {
-        var unasked = behind.stream()
+        var notRequested = behind.stream()
                 .filter(node -> !node.getCertificateIssuerWanted().equals(key))
                 .toList();
-        if (unasked.isEmpty()) {
+        if (notRequested.isEmpty()) {
             return Decision.NOTHING;
         }
         var next = cluster.getRootCa().hasLastRenewals()
@@ -107,7 +107,7 @@ public final class RootRotationLoop implements ControlLoop {
                 .update(cluster.toBuilder()
                         .setRootCa(cluster.getRootCa().toBuilder().setLastRenewals(Timestamps.of(now)))
                         .build());
-        unasked.stream()
+        notRequested.stream()
                 .limit(BATCH)
                 .forEach(node -> changes.update(
                         node.toBuilder().setCertificateIssuerWanted(key).build()));

@@ -90,7 +90,7 @@ public final class Dependencies {
         var condition = dependency.getCondition();
         var current = tasks(state, other).filter(task -> !Dirtiness.dirty(state, other, task));
         boolean changedLater = other.getSpecChangedAfter() > service.getSpecChangedAfter();
-        if (dependency.getUnlessFailed() && isInTrouble(state, other)) {
+        if (dependency.getUnlessFailed() && isFailing(state, other)) {
             return Optional.empty();
         }
         if (condition == Dependency.Condition.COMPLETED && changedLater && wasRolledBack(other)) {
@@ -147,7 +147,7 @@ public final class Dependencies {
     }
 
     /** Whether a task of the service's current version has failed, or finds no place. */
-    private static boolean isInTrouble(ClusterState state, Service service) {
+    private static boolean isFailing(ClusterState state, Service service) {
         return tasks(state, service)
                 .filter(task -> !Dirtiness.dirty(state, service, task))
                 .anyMatch(task -> TaskStates.active(task)

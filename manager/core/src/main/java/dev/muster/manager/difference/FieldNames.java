@@ -114,7 +114,7 @@ final class FieldNames {
         return KEYS.getOrDefault(list.getMessageType().getName(), "");
     }
 
-    static boolean isAlwaysSaid(FieldDescriptor field) {
+    static boolean isAlwaysShown(FieldDescriptor field) {
         return ALWAYS_SHOWN.contains(qualified(field));
     }
 

@@ -50,13 +50,13 @@ final class SpecFields {
 
     private void parts(String path, Message message) {
         for (var field : message.getDescriptorForType().getFields()) {
-            boolean said = field.isRepeated()
+            boolean included = field.isRepeated()
                     ? message.getRepeatedFieldCount(field) > 0
                     : field.hasPresence()
                             ? message.hasField(field)
                             : !message.getField(field).equals(field.getDefaultValue())
-                                    || FieldNames.isAlwaysSaid(field);
-            if (said && !FieldNames.isLeftOut(field)) {
+                                    || FieldNames.isAlwaysShown(field);
+            if (included && !FieldNames.isLeftOut(field)) {
                 part(FieldNames.path(path, field), field, message.getField(field));
             }
         }

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class AgentSession {
     private final String id;
     private final String nodeId;
-    private final LatestOnlyStream<SessionMessage> outlet;
-    private volatile @Nullable SessionMessage told;
+    private final LatestOnlyStream<SessionMessage> messageStream;
+    private volatile @Nullable SessionMessage lastSent;
     private @Nullable AssignmentFeed feed;
     private @Nullable StatusRuntimeException end;
 
-    AgentSession(String id, String nodeId, LatestOnlyStream<SessionMessage> outlet) {
+    AgentSession(String id, String nodeId, LatestOnlyStream<SessionMessage> messageStream) {
         this.id = id;
         this.nodeId = nodeId;
-        this.outlet = outlet;
+        this.messageStream = messageStream;
     }
 
     String id() {
@@ -39,14 +39,14 @@ final class AgentSession {
      *
      * @param forAll the message that all agents get for this state
      */
-    void tell(SessionMessage forAll, ClusterState state) {
-        told = forAll;
-        outlet.offer(SessionMessages.of(forAll, state, nodeId, id));
+    void send(SessionMessage forAll, ClusterState state) {
+        lastSent = forAll;
+        messageStream.offer(SessionMessages.of(forAll, state, nodeId, id));
     }
 
     /** Whether this is the last message that the agent was sent. */
     boolean knows(SessionMessage forAll) {
-        return Objects.equals(forAll, told);
+        return Objects.equals(forAll, lastSent);
     }
 
     synchronized Optional<AssignmentFeed> feed() {
@@ -80,6 +80,6 @@ final class AgentSession {
                 feed.close();
             }
         }
-        outlet.end(status);
+        messageStream.end(status);
     }
 }

@@ -176,7 +176,7 @@ final class AssignmentFeed implements StopOrder.Listener {
     }
 
     /** Whether there may be something to send. */
-    boolean hasNews() {
+    boolean hasPending() {
         lock.lock();
         try {
             return !closed && due();

@@ -103,7 +103,7 @@ final class AssignmentsCall implements StreamObserver<AssignmentsRequest> {
                 return;
             }
             // A change that makes no difference to this agent counts as confirmed.
-            owner.letStopsGo();
+            owner.releaseStops();
         }
     }
 

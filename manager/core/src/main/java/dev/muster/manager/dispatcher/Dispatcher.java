@@ -62,7 +62,7 @@ final class Dispatcher implements AutoCloseable {
     // This object's lock guards what follows, and the random source.
     private final Map<String, AgentSession> sessions = new TreeMap<>();
 
-    private final SessionUpdates news = new SessionUpdates();
+    private final SessionUpdates sessionUpdates = new SessionUpdates();
 
     /** The tables of the latest state that the updates have reached. */
     private NetworkTables tables;
@@ -109,7 +109,7 @@ final class Dispatcher implements AutoCloseable {
                                 .orElse(MAX_WAIT))
                         .ifPresent(this::deliver);
                 moveFeedsOn();
-                letStopsGo();
+                releaseStops();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -120,7 +120,7 @@ final class Dispatcher implements AutoCloseable {
     void passUpdates() {
         updates.poll().ifPresent(this::deliver);
         moveFeedsOn();
-        letStopsGo();
+        releaseStops();
     }
 
     /** Marks silent nodes as down until this is closed. */
@@ -153,17 +153,17 @@ final class Dispatcher implements AutoCloseable {
      * @throws StatusRuntimeException if the node cannot register
      */
     AgentSession register(
-            String nodeId, String address, SessionRequest request, LatestOnlyStream<SessionMessage> outlet) {
+            String nodeId, String address, SessionRequest request, LatestOnlyStream<SessionMessage> messageStream) {
         requireNode(nodeId);
         if (!registrations.admit(nodeId)) {
             throw DispatcherStatus.tooOften(nodeId, "registers");
         }
-        NodeClaims.requireModest(nodeId, request.getDescription());
+        NodeClaims.requireSizeLimit(nodeId, request.getDescription());
         var dataPathAddress =
                 NodeClaims.dataPathAddress(states.current(), nodeId, request.getDataPathAddress(), address);
         // Before the node is stored as ready, so that a write in progress cannot mark it as down afterwards.
-        long visit = presence.comes(nodeId, states.current());
-        outlet.whenAbandoned(() -> presence.goes(nodeId, visit));
+        long connection = presence.connected(nodeId, states.current());
+        messageStream.whenAbandoned(() -> presence.disconnected(nodeId, connection));
         require(nodeReports
                 .ready(nodeId, request.getDescription(), dataPathAddress)
                 .orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
@@ -171,10 +171,10 @@ final class Dispatcher implements AutoCloseable {
             if (isClosed()) {
                 throw DispatcherStatus.notLeader(leader.get());
             }
-            var session = new AgentSession(Ids.create(random), nodeId, outlet);
+            var session = new AgentSession(Ids.create(random), nodeId, messageStream);
             var earlier = Optional.ofNullable(sessions.put(nodeId, session));
             earlier.ifPresent(old -> old.end(DispatcherStatus.over("node " + nodeId + " has registered again")));
-            news.greet(session, states.current());
+            sessionUpdates.sendFirst(session, states.current());
             LOG.log(INFO, "node {0} registered from {1}", nodeId, dataPathAddress);
             return session;
         }
@@ -212,11 +212,11 @@ final class Dispatcher implements AutoCloseable {
 
     void acknowledge(AssignmentFeed feed, Generation applied) {
         feed.acknowledge(applied);
-        letStopsGo();
+        releaseStops();
     }
 
     /** Releases the stops that all nodes have confirmed, or that have waited long enough. */
-    void letStopsGo() {
+    void releaseStops() {
         for (var nodeId : stops.release(nanoTime.getAsLong())) {
             synchronized (this) {
                 feed(nodeId).ifPresent(AssignmentFeed::markNodeItems);
@@ -231,7 +231,7 @@ final class Dispatcher implements AutoCloseable {
 
     void updateDescription(String nodeId, String sessionId, NodeDescription description) {
         session(nodeId, sessionId);
-        NodeClaims.requireModest(nodeId, description);
+        NodeClaims.requireSizeLimit(nodeId, description);
         if (!descriptions.admit(nodeId)) {
             throw DispatcherStatus.tooOften(nodeId, "describes itself");
         }
@@ -283,7 +283,7 @@ final class Dispatcher implements AutoCloseable {
                 concerned.forEach(nodeId -> feed(nodeId).ifPresent(feed -> feed.mark(next, changes)));
                 feedsBehind = true;
             }
-            news.tell(sessions, update);
+            sessionUpdates.send(sessions, update);
         }
         var touched = update.touched();
         var nodeIds = touched.everything() ? sessionIds() : touched.ids(Kind.KIND_NODE);

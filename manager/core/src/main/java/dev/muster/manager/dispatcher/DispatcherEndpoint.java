@@ -103,14 +103,14 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
     @Override
     public void session(SessionRequest request, StreamObserver<SessionMessage> observer) {
         var stream = (ServerCallStreamObserver<SessionMessage>) observer;
-        var outlet = LatestOnlyStream.to(stream);
+        var messageStream = LatestOnlyStream.to(stream);
         var caller = Caller.current();
         try {
-            dispatcher().register(caller.node().nodeId(), caller.address(), request, outlet);
+            dispatcher().register(caller.node().nodeId(), caller.address(), request, messageStream);
         } catch (StatusRuntimeException e) {
-            outlet.end(e);
+            messageStream.end(e);
         } catch (RuntimeException e) {
-            outlet.end(internal("Session", e));
+            messageStream.end(internal("Session", e));
         }
     }
 

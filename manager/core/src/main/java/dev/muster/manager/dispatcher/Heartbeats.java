@@ -16,11 +16,11 @@ import java.util.function.LongSupplier;
  */
 final class Heartbeats {
     /** The longest planned sleep between two checks. A longer one means that the process stood still. */
-    static final Duration MAX_REST = Duration.ofSeconds(1);
+    static final Duration MAX_SLEEP = Duration.ofSeconds(1);
 
     private final Map<String, Life> lives = new HashMap<>();
     private final LongSupplier nanoTime;
-    private long restingSinceNanos;
+    private long sleepingSinceNanos;
 
     /**
      * The heartbeat state of a node.
@@ -44,7 +44,7 @@ final class Heartbeats {
 
     Heartbeats(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.restingSinceNanos = nanoTime.getAsLong();
+        this.sleepingSinceNanos = nanoTime.getAsLong();
     }
 
     /** A node that has to register within the time. */
@@ -82,9 +82,9 @@ final class Heartbeats {
         long now = nanoTime.getAsLong();
         var silent = new ArrayList<Silent>();
         synchronized (this) {
-            long stoodStill = now - restingSinceNanos - MAX_REST.toNanos();
-            if (stoodStill > 0) {
-                lives.replaceAll((_, life) -> life.later(stoodStill, now));
+            long pausedNanos = now - sleepingSinceNanos - MAX_SLEEP.toNanos();
+            if (pausedNanos > 0) {
+                lives.replaceAll((_, life) -> life.later(pausedNanos, now));
             }
             lives.entrySet().removeIf(entry -> {
                 boolean over = entry.getValue().deadlineNanos() - now <= 0;
@@ -99,8 +99,8 @@ final class Heartbeats {
     }
 
     /** Notes that a check, and all work that followed from it, is finished. */
-    synchronized void rest() {
-        restingSinceNanos = nanoTime.getAsLong();
+    synchronized void beginSleep() {
+        sleepingSinceNanos = nanoTime.getAsLong();
     }
 
     /** The time until the earliest deadline. */

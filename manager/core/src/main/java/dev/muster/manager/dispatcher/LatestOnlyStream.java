@@ -19,10 +19,10 @@ final class LatestOnlyStream<T> {
 
     /** To be called in the call's own thread, before the method that serves the call returns. */
     static <T> LatestOnlyStream<T> to(ServerCallStreamObserver<T> stream) {
-        var outlet = new LatestOnlyStream<>(stream);
-        stream.setOnReadyHandler(outlet::flush);
-        stream.setOnCancelHandler(outlet::abandon);
-        return outlet;
+        var messageStream = new LatestOnlyStream<>(stream);
+        stream.setOnReadyHandler(messageStream::flush);
+        stream.setOnCancelHandler(messageStream::abandon);
+        return messageStream;
     }
 
     /** Sends the message, now or when the stream can take it, unless it equals the previous one. */

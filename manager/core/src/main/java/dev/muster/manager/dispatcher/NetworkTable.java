@@ -29,18 +29,18 @@ final class NetworkTable {
      * The cached messages.
      *
      * @param messages without type and generation
-     * @param told the rows in the messages, which are those of an earlier state of the table
+     * @param included the rows in the messages, which are those of an earlier state of the table
      * @param since the rows that have changed since then
      */
     private record Prepared(
             List<AssignmentsMessage> messages,
-            PersistentMap<ItemKey, AssignmentChange> told,
+            PersistentMap<ItemKey, AssignmentChange> included,
             PersistentMap<ItemKey, AssignmentChange> since) {
         Prepared with(ItemKey key, Optional<AssignmentChange> row) {
             var later = row.isPresent()
                     ? since.plus(key, row.get())
-                    : told.containsKey(key) ? since.plus(key, AssignmentMessages.remove(key)) : since.minus(key);
-            return new Prepared(messages, told, later);
+                    : included.containsKey(key) ? since.plus(key, AssignmentMessages.remove(key)) : since.minus(key);
+            return new Prepared(messages, included, later);
         }
     }
 

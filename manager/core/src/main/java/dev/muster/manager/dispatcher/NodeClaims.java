@@ -28,9 +28,9 @@ final class NodeClaims {
     private NodeClaims() {}
 
     /** Refuses a description that is larger than any honest one: every manager keeps it in memory. */
-    static void requireModest(String nodeId, NodeDescription said) {
-        if (said.getSerializedSize() > DESCRIPTION_LIMIT_BYTES) {
-            throw DispatcherStatus.invalid("node " + nodeId + " describes itself in " + said.getSerializedSize()
+    static void requireSizeLimit(String nodeId, NodeDescription reported) {
+        if (reported.getSerializedSize() > DESCRIPTION_LIMIT_BYTES) {
+            throw DispatcherStatus.invalid("node " + nodeId + " describes itself in " + reported.getSerializedSize()
                     + " bytes: at most " + DESCRIPTION_LIMIT_BYTES + " are taken");
         }
     }
@@ -39,28 +39,28 @@ final class NodeClaims {
      * The description to store. A host may be renamed, but not to what another node is called: services may be bound to
      * that name, and their secrets would follow.
      */
-    static NodeDescription description(ClusterState state, Node node, NodeDescription said) {
+    static NodeDescription description(ClusterState state, Node node, NodeDescription reported) {
         var before = node.getDescription().getHostname();
-        boolean renamed = !before.isEmpty() && !before.equalsIgnoreCase(said.getHostname());
+        boolean renamed = !before.isEmpty() && !before.equalsIgnoreCase(reported.getHostname());
         boolean taken = renamed
-                && state.nodesCalled(said.getHostname()).keySet().stream()
+                && state.nodesCalled(reported.getHostname()).keySet().stream()
                         .anyMatch(other -> !other.equals(node.getId()));
         return withOwnKeys(
-                state, node, taken ? said.toBuilder().setHostname(before).build() : said);
+                state, node, taken ? reported.toBuilder().setHostname(before).build() : reported);
     }
 
     /**
      * A node keeps its tunnel keys if it names none, as it may while its daemon starts. It keeps them too if it names a
      * key of another node, whose tunnels would break.
      */
-    private static NodeDescription withOwnKeys(ClusterState state, Node node, NodeDescription said) {
+    private static NodeDescription withOwnKeys(ClusterState state, Node node, NodeDescription reported) {
         var known = node.getDescription().getNetwork().getTunnelKeysList();
-        var named = said.getNetwork().getTunnelKeysList();
+        var named = reported.getNetwork().getTunnelKeysList();
         if (named.equals(known) || (!named.isEmpty() && named.size() <= MAX_KEYS && !othersHave(state, node, named))) {
-            return said;
+            return reported;
         }
-        return said.toBuilder()
-                .setNetwork(said.getNetwork().toBuilder().clearTunnelKeys().addAllTunnelKeys(known))
+        return reported.toBuilder()
+                .setNetwork(reported.getNetwork().toBuilder().clearTunnelKeys().addAllTunnelKeys(known))
                 .build();
     }
 
@@ -79,27 +79,27 @@ final class NodeClaims {
     /**
      * The address that other nodes send the node's packets to.
      *
-     * @param said the address that the node reports; empty to use the one that it is seen at
+     * @param reported the address that the node reports; empty to use the one that it is seen at
      * @param seen where its connection comes from
      */
-    static String dataPathAddress(ClusterState state, String nodeId, String said, String seen) {
-        if (said.isEmpty() || said.equals(seen)) {
+    static String dataPathAddress(ClusterState state, String nodeId, String reported, String seen) {
+        if (reported.isEmpty() || reported.equals(seen)) {
             return seen;
         }
         try {
-            InetAddress.ofLiteral(said);
+            InetAddress.ofLiteral(reported);
         } catch (IllegalArgumentException e) {
             throw DispatcherStatus.invalid("the data path address of node " + nodeId + " is not an IP address");
         }
-        state.nodesAt(said).values().stream()
+        state.nodesAt(reported).values().stream()
                 .filter(other ->
                         !other.getId().equals(nodeId) && other.getStatus().getState() == NodeState.NODE_READY)
                 .findFirst()
                 .ifPresent(other -> {
-                    throw DispatcherStatus.invalid("the data path address " + said + " of node " + nodeId
+                    throw DispatcherStatus.invalid("the data path address " + reported + " of node " + nodeId
                             + " is that of node " + other.getId() + ": give another one with --data-path-addr");
                 });
-        return said;
+        return reported;
     }
 
     /**

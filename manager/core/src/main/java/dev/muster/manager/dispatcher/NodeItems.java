@@ -127,7 +127,7 @@ final class NodeItems {
                                 ItemKey.network(network.getId()),
                                 Assignment.newBuilder()
                                         .setNetwork(NetworkAssignment.newBuilder()
-                                                .setNetwork(withoutNoise(network))
+                                                .setNetwork(forAgents(network))
                                                 .setNodeAddress(attachment.getAddress()))
                                         .build()));
             }
@@ -138,7 +138,7 @@ final class NodeItems {
      * The network without the fields that only managers need, such as the cursor that moves with each allocated
      * address.
      */
-    static Network withoutNoise(Network network) {
+    static Network forAgents(Network network) {
         return network.toBuilder()
                 .clearMeta()
                 .clearAddressCursor()

@@ -44,13 +44,13 @@ final class NodePresence {
 
     private final NodeReports reports;
     private final Heartbeats heartbeats;
-    private final AgentConnections visits;
+    private final AgentConnections connections;
 
     /** Begins a leadership with the nodes in the state, none of which has been heard from. */
     NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
         this.reports = reports;
         this.heartbeats = new Heartbeats(nanoTime);
-        this.visits = new AgentConnections(nanoTime);
+        this.connections = new AgentConnections(nanoTime);
         for (var node : state.nodes().values()) {
             if (node.getStatus().getState() != NodeState.NODE_DOWN) {
                 heartbeats.expect(node.getId(), timeToLive(state).multipliedBy(GRACE_FACTOR));
@@ -62,26 +62,26 @@ final class NodePresence {
      * Notes that the node's agent registers. Call it before the node is stored as ready, so that a write in progress
      * cannot mark the node as down afterwards.
      *
-     * @return the number of its visit
+     * @return the number of its connection
      */
-    long comes(String nodeId, ClusterState state) {
-        long visit = visits.begin(nodeId);
+    long connected(String nodeId, ClusterState state) {
+        long connection = connections.begin(nodeId);
         lives(nodeId, state);
-        return visit;
+        return connection;
     }
 
     void lives(String nodeId, ClusterState state) {
         heartbeats.beat(nodeId, timeToLive(state));
     }
 
-    /** Notes that the agent has ended this visit; it may come back immediately. */
-    void goes(String nodeId, long visit) {
-        visits.end(nodeId, visit);
+    /** Notes that the agent has ended this connection; it may come back immediately. */
+    void disconnected(String nodeId, long connection) {
+        connections.end(nodeId, connection);
     }
 
     /** The node was removed. */
     void forget(String nodeId) {
-        visits.forget(nodeId);
+        connections.forget(nodeId);
         heartbeats.forget(nodeId);
     }
 
@@ -105,16 +105,16 @@ final class NodePresence {
      * @param silent called for each node just before it is marked as down
      */
     void pass(Consumer<String> silent) {
-        writeOff(silent);
+        markDown(silent);
         reports.move(
-                visits.missed(),
+                connections.missed(),
                 NodeState.NODE_DISCONNECTED,
                 ABSENT_MESSAGE,
-                node -> node.getStatus().getState() == NodeState.NODE_READY && visits.over(node.getId()));
-        heartbeats.rest();
+                node -> node.getStatus().getState() == NodeState.NODE_READY && connections.over(node.getId()));
+        heartbeats.beginSleep();
     }
 
-    private void writeOff(Consumer<String> silent) {
+    private void markDown(Consumer<String> silent) {
         var nodes = new TreeMap<String, List<String>>();
         for (var node : heartbeats.takeSilent()) {
             var grace = reports.graceLeft(node.nodeId());
@@ -123,7 +123,7 @@ final class NodePresence {
                 continue;
             }
             nodes.computeIfAbsent(message(node), _ -> new ArrayList<>()).add(node.nodeId());
-            visits.forget(node.nodeId());
+            connections.forget(node.nodeId());
             silent.accept(node.nodeId());
             LOG.log(INFO, "node {0} is silent", node.nodeId());
         }
@@ -146,8 +146,8 @@ final class NodePresence {
     Duration untilNextPass() {
         return heartbeats
                 .untilNextDeadline()
-                .filter(wait -> wait.compareTo(Heartbeats.MAX_REST) < 0)
-                .orElse(Heartbeats.MAX_REST);
+                .filter(wait -> wait.compareTo(Heartbeats.MAX_SLEEP) < 0)
+                .orElse(Heartbeats.MAX_SLEEP);
     }
 
     private static Duration timeToLive(ClusterState state) {

@@ -13,22 +13,22 @@ final class SessionUpdates {
     private Optional<SessionMessage> knownToAll = Optional.empty();
 
     /** The first message of a session. Its state may be ahead of the updates. */
-    void greet(AgentSession session, ClusterState state) {
-        session.tell(SessionMessages.forAll(state), state);
+    void sendFirst(AgentSession session, ClusterState state) {
+        session.send(SessionMessages.forAll(state), state);
         knownToAll = knownToAll.filter(session::knows);
     }
 
-    void tell(Map<String, AgentSession> sessions, ClusterStates.Update update) {
+    void send(Map<String, AgentSession> sessions, ClusterStates.Update update) {
         var state = update.after();
         var forAll = SessionMessages.forAll(state);
         var touched = update.touched();
         for (var nodeId : touched.everything() ? sessions.keySet() : touched.ids(Kind.KIND_NODE)) {
-            Optional.ofNullable(sessions.get(nodeId)).ifPresent(session -> session.tell(forAll, state));
+            Optional.ofNullable(sessions.get(nodeId)).ifPresent(session -> session.send(forAll, state));
         }
         if (SessionMessages.concernsAll(update) && !knownToAll.equals(Optional.of(forAll))) {
             sessions.values().stream()
                     .filter(session -> !session.knows(forAll))
-                    .forEach(session -> session.tell(forAll, state));
+                    .forEach(session -> session.send(forAll, state));
             knownToAll = Optional.of(forAll);
         }
     }

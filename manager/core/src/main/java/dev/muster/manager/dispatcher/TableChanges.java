@@ -55,8 +55,8 @@ record TableChanges(
         touched.ids(Kind.KIND_NETWORK).stream()
                 .filter(id -> !update.before()
                         .network(id)
-                        .map(NodeItems::withoutNoise)
-                        .equals(update.after().network(id).map(NodeItems::withoutNoise)))
+                        .map(NodeItems::forAgents)
+                        .equals(update.after().network(id).map(NodeItems::forAgents)))
                 .forEach(id -> ids.add(ItemKey.network(id)));
         touched.ids(Kind.KIND_TASK).forEach(collector::task);
         touched.ids(Kind.KIND_NODE).forEach(collector::node);

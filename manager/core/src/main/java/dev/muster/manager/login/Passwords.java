@@ -51,7 +51,7 @@ public final class Passwords {
     /** The hash to store; empty if there are too many concurrent requests. */
     public Optional<PasswordHash> keep(String password) {
         var made = nobody.toBuilder().setSalt(bytes(SALT_BYTES)).build();
-        return inTurn(() -> made.toBuilder()
+        return limited(() -> made.toBuilder()
                 .setHash(ByteString.copyFrom(hash(password, made)))
                 .build());
     }
@@ -63,12 +63,12 @@ public final class Passwords {
      */
     public Optional<Boolean> check(String password, Optional<PasswordHash> stored) {
         var expected = stored.orElse(nobody);
-        return inTurn(() -> MessageDigest.isEqual(
+        return limited(() -> MessageDigest.isEqual(
                         hash(password, expected), expected.getHash().toByteArray())
                 && stored.isPresent());
     }
 
-    private <T> Optional<T> inTurn(Supplier<T> work) {
+    private <T> Optional<T> limited(Supplier<T> work) {
         if (!admitted.tryAcquire()) {
             return Optional.empty();
         }

@@ -46,7 +46,7 @@ final class LogReading implements AutoCloseable {
     /** With hundreds of nodes, the order gives way to this limit. */
     private static final int MAX_WAITING_BYTES = 32 << 20;
 
-    private static final Duration PULSE = Duration.ofSeconds(2);
+    private static final Duration KEEPALIVE = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(250);
 
     private final LogBroker broker;
@@ -86,7 +86,7 @@ final class LogReading implements AutoCloseable {
         private boolean inOrder;
 
         /** One entry for each request that has not been answered with a grant. */
-        private final List<NodeFeed> owed = new ArrayList<>();
+        private final List<NodeFeed> awaitingCredit = new ArrayList<>();
 
         private @Nullable AgentLink link;
         private final Map<String, LogPlace> last = new TreeMap<>();
@@ -138,7 +138,7 @@ final class LogReading implements AutoCloseable {
                 var event = subscription.poll(POLL.toNanos());
                 if (event.isPresent()) {
                     handle(event.get());
-                } else if (since(lastSentNanos).compareTo(PULSE) >= 0) {
+                } else if (since(lastSentNanos).compareTo(KEEPALIVE) >= 0) {
                     send(ServiceLogsResponse.getDefaultInstance());
                 }
             }
@@ -199,15 +199,15 @@ final class LogReading implements AutoCloseable {
             lastSentNanos = began;
         }
         nodes.forEach((nodeId, progress) -> {
-            if (!progress.owed.isEmpty() && lines.bytesOf(nodeId) < BATCH_BYTES) {
-                progress.owed.forEach(NodeFeed::grant);
-                progress.owed.clear();
+            if (!progress.awaitingCredit.isEmpty() && lines.bytesOf(nodeId) < BATCH_BYTES) {
+                progress.awaitingCredit.forEach(NodeFeed::grant);
+                progress.awaitingCredit.clear();
             }
         });
     }
 
     private void advance(String nodeId, Progress progress) {
-        if (progress.step == Step.ASKED && !progress.owed.isEmpty()) {
+        if (progress.step == Step.ASKED && !progress.awaitingCredit.isEmpty()) {
             // It is not silent: it has to wait for other nodes.
             progress.sinceNanos = nanoTime.getAsLong();
         }
@@ -295,7 +295,7 @@ final class LogReading implements AutoCloseable {
             feeds.remove(feed);
             feed.end();
         } else {
-            progress.owed.add(feed);
+            progress.awaitingCredit.add(feed);
         }
     }
 

@@ -56,15 +56,15 @@ final class DataKeyPlan {
      * The cluster's object when all members have the key. A manager that holds keys and waits to join the group may
      * know it too.
      *
-     * @param wish the rotation request that the key fulfils
+     * @param requested the rotation request that the key fulfils
      */
-    static Cluster activated(ClusterState state, Cluster cluster, String key, long wish, Set<String> members) {
+    static Cluster activated(ClusterState state, Cluster cluster, String key, long requested, Set<String> members) {
         var holders = new TreeSet<>(members);
         cluster.getDataKeyRotation().getHoldersList().stream()
                 .filter(holder -> named(state, holder))
                 .forEach(holders::add);
         var updated = cluster.toBuilder().setActiveDataKey(key);
-        updated.getDataKeyRotationBuilder().setMade(wish).clearHolders().addAllHolders(holders);
+        updated.getDataKeyRotationBuilder().setMade(requested).clearHolders().addAllHolders(holders);
         return updated.build();
     }
 

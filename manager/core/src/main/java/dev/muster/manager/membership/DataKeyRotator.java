@@ -98,7 +98,7 @@ public final class DataKeyRotator {
      * Sends all of this manager's keys to a member before it is added, because it is about to read this manager's log
      * and snapshots.
      */
-    void tell(String memberId, String nodeId, String address) {
+    void sendKeys(String memberId, String nodeId, String address) {
         writer.commit("DataKeys", (state, changes) -> {
             DataKeyPlan.withHolder(state, memberId).ifPresent(changes::update);
             return memberId;

@@ -43,14 +43,14 @@ public final class EpochWatch {
     }
 
     private boolean pass() {
-        if (term.states().current().nodes().values().stream().anyMatch(this::hasGoneOn)) {
+        if (term.states().current().nodes().values().stream().anyMatch(this::isAhead)) {
             superseded.run();
             return false;
         }
         return true;
     }
 
-    private boolean hasGoneOn(Node manager) {
+    private boolean isAhead(Node manager) {
         var status = manager.getManagerStatus();
         boolean heard = group.members().stream()
                 .anyMatch(member -> member.id().equals(status.getRaftMemberId()) && member.reachable());
@@ -62,21 +62,21 @@ public final class EpochWatch {
                     EpochCall.ask(status.getAddress(), tls.client(), loops).getEpoch();
             long own = term.states().current().epoch();
             if (Long.compareUnsigned(theirs, own) > 0) {
-                say(
+                warn(
                         manager,
                         "is in epoch " + Long.toUnsignedString(theirs) + ", this one in " + Long.toUnsignedString(own));
                 return true;
             }
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
-                say(manager, "has removed this node");
+                warn(manager, "has removed this node");
                 return true;
             }
         }
         return false;
     }
 
-    private static void say(Node manager, String how) {
+    private static void warn(Node manager, String how) {
         LOG.log(
                 WARNING,
                 "the cluster has gone on without this manager: {0} at {1} {2}",

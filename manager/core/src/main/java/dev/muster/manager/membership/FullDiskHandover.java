@@ -39,12 +39,12 @@ public final class FullDiskHandover {
     /** Begins; ends with the term. */
     public void begin() {
         term.repeat("log-room", PAUSE, () -> {
-            look();
+            pass();
             return true;
         });
     }
 
-    private void look() {
+    private void pass() {
         var refusal = disk.refusal();
         if (refusal.isEmpty()) {
             lastProblem = "";

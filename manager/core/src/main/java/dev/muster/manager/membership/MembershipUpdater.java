@@ -97,11 +97,11 @@ public final class MembershipUpdater {
         var changes = ManagerStatuses.changes(before, leading, group.members(), leader, clock.instant());
         // If the change is rejected, the next pass proposes it again from the newer state.
         if (!changes.isEmpty() && term.proposer().propose(changes.build()).accepted()) {
-            tell(before, term.states().current());
+            logChanges(before, term.states().current());
         }
     }
 
-    private static void tell(ClusterState before, ClusterState after) {
+    private static void logChanges(ClusterState before, ClusterState after) {
         for (var node : after.nodes().values()) {
             var now = node.getManagerStatus().getReachability();
             var earlier = before.node(node.getId())
@@ -169,7 +169,7 @@ public final class MembershipUpdater {
             return false;
         }
         LOG.log(INFO, "manager {0} joins the Raft group (member {1})", add.nodeId(), add.memberId());
-        dataKeys.tell(add.memberId(), add.nodeId(), add.address());
+        dataKeys.sendKeys(add.memberId(), add.nodeId(), add.address());
         group.add(add.memberId(), add.raftAddress());
         LOG.log(INFO, "manager {0} votes", add.nodeId());
         return true;

@@ -19,12 +19,12 @@ public final class SwarmMetrics {
     /**
      * Adds all metrics that do not need the node's own identity.
      *
-     * @param led the cluster's state if this node is the leader; otherwise empty, and all counts are 0
+     * @param leaderState the cluster's state if this node is the leader; otherwise empty, and all counts are 0
      */
-    public static void add(Optional<ClusterState> led, Families to) {
+    public static void add(Optional<ClusterState> leaderState, Families to) {
         to.gauge("swarm_manager_leader", "Indicates if this manager node is a leader")
-                .add(led.isPresent() ? 1 : 0);
-        var state = led.orElse(ClusterState.EMPTY);
+                .add(leaderState.isPresent() ? 1 : 0);
+        var state = leaderState.orElse(ClusterState.EMPTY);
         var nodes = to.gauge("swarm_manager_nodes", "The number of nodes", "state");
         Arrays.stream(NodeState.values())
                 .filter(value -> value != NodeState.UNRECOGNIZED)

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 final class LeaderCall {
     /** The interval for checking the term. A live leader has answered by the second check after a new term began. */
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private LeaderCall() {}
 
@@ -30,7 +30,7 @@ final class LeaderCall {
         boolean over = false;
         while (true) {
             try {
-                return call.get(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+                return call.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 if (over) {
                     call.cancel(true);

@@ -25,7 +25,7 @@ public final class LeaderProposer implements Proposer {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /** A leader that died has been replaced by then. If not, there may be too few managers for another. */
-    private static final Duration ATTENDANCE_LOOK = Duration.ofSeconds(3);
+    private static final Duration QUORUM_CHECK_INTERVAL = Duration.ofSeconds(3);
 
     /** The pause between attempts while there is no leader: an election may end at any moment, and asking is cheap. */
     private static final Duration PAUSE = Duration.ofMillis(20);
@@ -78,10 +78,10 @@ public final class LeaderProposer implements Proposer {
             return result instanceof ProposalResult.NotLeader || result instanceof ProposalResult.Refused;
         }
 
-        void told(ProposalResult told, Optional<Lost> noAnswer) {
-            result = told;
+        void answered(ProposalResult reply, Optional<Lost> noAnswer) {
+            result = reply;
             onTheWay = noAnswer;
-            if (told instanceof ProposalResult.Unknown unknown) {
+            if (reply instanceof ProposalResult.Unknown unknown) {
                 lost = Optional.of(unknown.why());
             }
         }
@@ -90,7 +90,7 @@ public final class LeaderProposer implements Proposer {
          * Whether the outcome has to be looked up: it is unknown, or the change set may have been rejected because an
          * earlier copy of it was applied.
          */
-        boolean doubtful() {
+        boolean uncertain() {
             return lost.isPresent() && !(result instanceof ProposalResult.Accepted);
         }
 
@@ -136,9 +136,9 @@ public final class LeaderProposer implements Proposer {
     private final Supplier<Optional<String>> outage;
 
     /** How long one call waits for a leader. One thread. */
-    private final class Patience {
+    private final class RetryBudget {
         private final long began = nanoTime.getAsLong();
-        private long nextLook = ATTENDANCE_LOOK.toNanos();
+        private long nextCheck = QUORUM_CHECK_INTERVAL.toNanos();
         private Optional<String> over = Optional.empty();
 
         /** False if there is no time left, nobody can lead, or the caller is to stop. */
@@ -147,8 +147,8 @@ public final class LeaderProposer implements Proposer {
             if (over.isPresent() || Thread.currentThread().isInterrupted() || waited >= TIMEOUT.toNanos()) {
                 return false;
             }
-            if (waited >= nextLook) {
-                nextLook = waited + ATTENDANCE_LOOK.toNanos();
+            if (waited >= nextCheck) {
+                nextCheck = waited + QUORUM_CHECK_INTERVAL.toNanos();
                 over = outage.get();
             }
             LockSupport.parkNanos(this, PAUSE.toNanos());
@@ -205,19 +205,19 @@ public final class LeaderProposer implements Proposer {
 
     @Override
     public List<ProposalResult> propose(List<ChangeSet> changeSets) {
-        var patience = new Patience();
+        var budget = new RetryBudget();
         var attempts = changeSets.stream().map(Attempt::new).toList();
         var open = attempts;
         while (true) {
             var sent = attempt(open.stream().map(one -> one.changeSet).toList());
             for (int i = 0; i < open.size(); i++) {
-                open.get(i).told(sent.results().get(i), sent.lost());
+                open.get(i).answered(sent.results().get(i), sent.lost());
             }
-            boolean withdrawn = sent.lost().isPresent() && withdraw(sent.lost().get(), patience);
-            settle(open, withdrawn, patience);
+            boolean withdrawn = sent.lost().isPresent() && withdraw(sent.lost().get(), budget);
+            settle(open, withdrawn, budget);
             open = open.stream().filter(Attempt::open).toList();
-            if (open.isEmpty() || !patience.pause()) {
-                return attempts.stream().map(one -> one.outcome(patience.over)).toList();
+            if (open.isEmpty() || !budget.pause()) {
+                return attempts.stream().map(one -> one.outcome(budget.over)).toList();
             }
         }
     }
@@ -230,9 +230,9 @@ public final class LeaderProposer implements Proposer {
     }
 
     /** Waits until the current leader confirms that the lost request can have no further effect; false on timeout. */
-    private boolean withdraw(Lost lost, Patience patience) {
+    private boolean withdraw(Lost lost, RetryBudget budget) {
         while (!remote.withdraw(lost)) {
-            if (!patience.pause()) {
+            if (!budget.pause()) {
                 return false;
             }
         }
@@ -244,22 +244,22 @@ public final class LeaderProposer implements Proposer {
      *
      * @param withdrawn whether the unanswered request is no longer on its way
      */
-    private void settle(List<Attempt> attempts, boolean withdrawn, Patience patience) {
-        if (hasAccepted(attempts) && attempts.stream().noneMatch(Attempt::doubtful)) {
+    private void settle(List<Attempt> attempts, boolean withdrawn, RetryBudget budget) {
+        if (hasAccepted(attempts) && attempts.stream().noneMatch(Attempt::uncertain)) {
             return;
         }
-        var state = readUntil(patience);
+        var state = readUntil(budget);
         for (var one : attempts) {
             if (state.isEmpty() && one.result instanceof ProposalResult.Accepted(long version)) {
-                one.told(
+                one.answered(
                         new ProposalResult.Unknown("the leader has committed it as version " + version
                                 + ", but this manager did not hear of it in time"),
                         Optional.empty());
-            } else if (one.doubtful() && state.isPresent() && withdrawn) {
+            } else if (one.uncertain() && state.isPresent() && withdrawn) {
                 one.lookUpWithdrawn(state.get());
-            } else if (one.doubtful() && state.isPresent() && one.onTheWay.isEmpty()) {
+            } else if (one.uncertain() && state.isPresent() && one.onTheWay.isEmpty()) {
                 one.lookUp(state.get());
-            } else if (one.doubtful()) {
+            } else if (one.uncertain()) {
                 one.giveUp();
             }
         }
@@ -285,13 +285,13 @@ public final class LeaderProposer implements Proposer {
     /** Reads, and retries while there is no leader. */
     @Override
     public ClusterState read() {
-        var patience = new Patience();
+        var budget = new RetryBudget();
         while (true) {
             try {
                 return local.read();
             } catch (ReadFailedException e) {
-                if (!patience.pause()) {
-                    throw patience.over
+                if (!budget.pause()) {
+                    throw budget.over
                             .map(why -> new ReadFailedException(why, e))
                             .orElse(e);
                 }
@@ -299,12 +299,12 @@ public final class LeaderProposer implements Proposer {
         }
     }
 
-    private Optional<ClusterState> readUntil(Patience patience) {
+    private Optional<ClusterState> readUntil(RetryBudget budget) {
         while (true) {
             try {
                 return Optional.of(local.read());
             } catch (ReadFailedException e) {
-                if (!patience.pause()) {
+                if (!budget.pause()) {
                     return Optional.empty();
                 }
             }

@@ -21,13 +21,13 @@ final class LeadershipCheck {
     /** The way to the other members. */
     interface Poll {
         /** Asks one member and returns immediately. */
-        void ask(String member, Hearing hearing);
+        void ask(String member, AnswerListener callback);
     }
 
     /** Called once, in bounded time; with an empty value if there is no answer. */
     @FunctionalInterface
-    interface Hearing {
-        void heard(Optional<Answer> answer);
+    interface AnswerListener {
+        void onAnswer(Optional<Answer> answer);
     }
 
     private final ReadLog log;
@@ -72,7 +72,7 @@ final class LeadershipCheck {
         private final CompletableFuture<Long> result = new CompletableFuture<>();
         private final Set<String> agreeing = new HashSet<>();
         private long term;
-        private int unheard;
+        private int outstanding;
         private boolean over;
 
         void begin() {
@@ -82,15 +82,15 @@ final class LeadershipCheck {
                 log.voters().forEach(others::addAll);
                 others.remove(log.member());
                 agreeing.add(log.member());
-                unheard = others.size();
+                outstanding = others.size();
             }
             settle();
-            others.forEach(member -> poll.ask(member, answer -> heard(member, answer)));
+            others.forEach(member -> poll.ask(member, answer -> onAnswer(member, answer)));
         }
 
-        private void heard(String member, Optional<Answer> answer) {
+        private void onAnswer(String member, Optional<Answer> answer) {
             synchronized (this) {
-                unheard--;
+                outstanding--;
                 answer.filter(one -> one.epoch() == log.epoch() && one.member().equals(member) && one.term() == term)
                         .ifPresent(one -> agreeing.add(member));
             }
@@ -103,7 +103,7 @@ final class LeadershipCheck {
             synchronized (this) {
                 boolean agreed =
                         term != 0 && log.voters().stream().allMatch(voters -> 2 * count(voters) > voters.size());
-                if (over || !(agreed || term == 0 || unheard == 0)) {
+                if (over || !(agreed || term == 0 || outstanding == 0)) {
                     return;
                 }
                 over = true;

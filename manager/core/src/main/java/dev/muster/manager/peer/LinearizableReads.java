@@ -34,7 +34,7 @@ public final class LinearizableReads {
     private final ClusterStates states;
     private final LeaderLink link;
     private final LeadershipCheck check;
-    private final QuorumCheck attendance;
+    private final QuorumCheck quorumCheck;
 
     /**
      *
@@ -47,7 +47,7 @@ public final class LinearizableReads {
         this.states = states;
         this.link = link;
         this.check = new LeadershipCheck(log, new TermPoll(link.links(), address));
-        this.attendance = new QuorumCheck(log, states);
+        this.quorumCheck = new QuorumCheck(log, states);
     }
 
     /**
@@ -55,12 +55,12 @@ public final class LinearizableReads {
      * two.
      */
     public Optional<String> outage() {
-        return attendance.problem();
+        return quorumCheck.problem();
     }
 
     /** The same outage, with the counts. */
     public Optional<MissingQuorum> absence() {
-        return attendance.look();
+        return quorumCheck.missing();
     }
 
     /**
@@ -71,7 +71,7 @@ public final class LinearizableReads {
      */
     public ClusterState read() {
         try {
-            long index = log.leadingTerm() != 0 ? index() : leaderSays();
+            long index = log.leadingTerm() != 0 ? index() : leaderIndex();
             awaitApplied(index);
             return states.current();
         } catch (InterruptedException e) {
@@ -91,7 +91,7 @@ public final class LinearizableReads {
                         + " of the log has not come in " + waited.toMillis() + " ms");
             }
             if (log.leadingTerm() == 0) {
-                leaderSays();
+                leaderIndex();
             }
         }
     }
@@ -119,7 +119,7 @@ public final class LinearizableReads {
     }
 
     /** Asks the leader for the index. The leader also announces to all members that it is committed. */
-    private long leaderSays() {
+    private long leaderIndex() {
         var channel = link.channel().orElseThrow(() -> new ReadFailedException("no manager is known to lead"));
         try {
             return LeaderCall.answer(

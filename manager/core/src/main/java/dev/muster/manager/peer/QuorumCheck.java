@@ -30,11 +30,11 @@ final class QuorumCheck {
 
     /** Why no manager can lead, and what to do; empty if a majority answers. */
     Optional<String> problem() {
-        return look().map(MissingQuorum::text);
+        return missing().map(MissingQuorum::text);
     }
 
     /** The same problem, with the counts. */
-    Optional<MissingQuorum> look() {
+    Optional<MissingQuorum> missing() {
         var voters = log.voters();
         if (voters.stream().noneMatch(set -> set.contains(log.member()))) {
             return Optional.of(new MissingQuorum(

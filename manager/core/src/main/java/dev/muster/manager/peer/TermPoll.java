@@ -19,46 +19,46 @@ record TermPoll(PeerLinks links, Function<String, Optional<String>> address) imp
     private static final long TIMEOUT_MILLIS = 1000;
 
     @Override
-    public void ask(String member, LeadershipCheck.Hearing hearing) {
+    public void ask(String member, LeadershipCheck.AnswerListener callback) {
         var channel = address.apply(member).flatMap(links::to);
         if (channel.isEmpty()) {
-            hearing.heard(Optional.empty());
+            callback.onAnswer(Optional.empty());
             return;
         }
         ReadsGrpc.newStub(channel.get())
                 .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .term(TermRequest.getDefaultInstance(), new Once(hearing));
+                .term(TermRequest.getDefaultInstance(), new Once(callback));
     }
 
     /** Passes on only the first result of a request: an answer or a failure. */
     private static final class Once implements StreamObserver<TermResponse> {
-        private final LeadershipCheck.Hearing hearing;
-        private final AtomicBoolean told = new AtomicBoolean();
+        private final LeadershipCheck.AnswerListener callback;
+        private final AtomicBoolean completed = new AtomicBoolean();
 
-        Once(LeadershipCheck.Hearing hearing) {
-            this.hearing = hearing;
+        Once(LeadershipCheck.AnswerListener callback) {
+            this.callback = callback;
         }
 
-        private void tell(Optional<LeadershipCheck.Answer> answer) {
-            if (told.compareAndSet(false, true)) {
-                hearing.heard(answer);
+        private void complete(Optional<LeadershipCheck.Answer> answer) {
+            if (completed.compareAndSet(false, true)) {
+                callback.onAnswer(answer);
             }
         }
 
         @Override
         public void onNext(TermResponse response) {
-            tell(Optional.of(
+            complete(Optional.of(
                     new LeadershipCheck.Answer(response.getEpoch(), response.getRaftMemberId(), response.getTerm())));
         }
 
         @Override
         public void onError(Throwable failure) {
-            tell(Optional.empty());
+            complete(Optional.empty());
         }
 
         @Override
         public void onCompleted() {
-            tell(Optional.empty());
+            complete(Optional.empty());
         }
     }
 }

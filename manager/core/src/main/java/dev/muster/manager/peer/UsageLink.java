@@ -34,10 +34,10 @@ public record UsageLink(LeaderLink link) implements LeaderUsage {
         return ask(calls -> calls.taskUsageHistory(request));
     }
 
-    private <T> Optional<T> ask(Function<UsagesGrpc.UsagesBlockingStub, T> question) {
+    private <T> Optional<T> ask(Function<UsagesGrpc.UsagesBlockingStub, T> call) {
         return link.channel().flatMap(channel -> {
             try {
-                return Optional.of(question.apply(
+                return Optional.of(call.apply(
                         UsagesGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_MILLIS, TimeUnit.MILLISECONDS)));
             } catch (StatusRuntimeException e) {
                 // The leader runs an earlier version or is about to be replaced. The numbers are shown as missing for a

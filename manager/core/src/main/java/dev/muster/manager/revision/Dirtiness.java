@@ -62,10 +62,10 @@ public final class Dirtiness {
     public static boolean replacesAll(ServiceSpec before, ServiceSpec after) {
         return !(before.getEndpoint().equals(after.getEndpoint())
                         || (isDefault(before.getEndpoint()) && isDefault(after.getEndpoint())))
-                || !essence(before.getTask()).equals(essence(after.getTask()));
+                || !relevantFields(before.getTask()).equals(relevantFields(after.getTask()));
     }
 
-    private static TaskSpec essence(TaskSpec spec) {
+    private static TaskSpec relevantFields(TaskSpec spec) {
         return withoutPullOptions(withoutPlacement(TaskShape.of(spec)));
     }
 

@@ -155,24 +155,24 @@ final class Candidate {
             return;
         }
         exact = true;
-        var heirs = new ArrayList<Task>();
+        var successors = new ArrayList<Task>();
         for (var task : state.tasksByNode(node.getId()).values()) {
             if (TaskStates.holds(task)) {
                 if (formerOf(state, task).filter(this::isHere).isPresent()) {
-                    heirs.add(task);
+                    successors.add(task);
                 } else {
                     free.takeGeneric(task.getAssignedResourcesList());
                 }
             }
         }
-        for (var heir : heirs) {
-            var reserved = reservations(heir);
+        for (var successor : successors) {
+            var reserved = reservations(successor);
             // The sum includes the successor's full reservation. Undo that, and count it again allowing for what it
             // inherits.
             free.take(-reserved.getNanoCpus(), -reserved.getMemoryBytes());
-            var all = freeWithout(formerOf(state, heir).orElseThrow());
+            var all = freeWithout(formerOf(state, successor).orElseThrow());
             all.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
-            all.takeGeneric(heir.getAssignedResourcesList());
+            all.takeGeneric(successor.getAssignedResourcesList());
             free.keepCommon(all);
         }
     }

@@ -32,7 +32,7 @@ final class Explanation {
     }
 
     /** The same text without the details. */
-    static String inBrief(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
+    static String summary(List<NodeFilter> filters, Collection<Candidate> candidates, Optional<Task> former) {
         return explain(filters, candidates, former).words();
     }
 

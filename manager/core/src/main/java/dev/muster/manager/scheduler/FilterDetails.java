@@ -82,10 +82,10 @@ final class FilterDetails {
 
     static String resources(Resources reserved, Collection<Candidate> leftOut) {
         var parts = new ArrayList<String>();
-        most(leftOut, FreeResources::memoryBytes, reserved.getMemoryBytes())
+        maximum(leftOut, FreeResources::memoryBytes, reserved.getMemoryBytes())
                 .ifPresent(free -> parts.add("a task reserves " + memory(reserved.getMemoryBytes())
                         + " of memory, and at most " + memory(free) + " is free there"));
-        most(leftOut, FreeResources::nanoCpus, reserved.getNanoCpus())
+        maximum(leftOut, FreeResources::nanoCpus, reserved.getNanoCpus())
                 .ifPresent(free -> parts.add("a task reserves " + cpus(reserved.getNanoCpus()) + " CPUs, and at most "
                         + cpus(free) + " are free there"));
         for (var generic : reserved.getGenericList()) {
@@ -95,7 +95,7 @@ final class FilterDetails {
                 parts.add("a task reserves " + cut(generic.getKind() + "=" + generic.getNamed())
                         + ", which is not free there");
             }
-            most(leftOut, free -> free.generic(generic.getKind()), generic.getDiscrete())
+            maximum(leftOut, free -> free.generic(generic.getKind()), generic.getDiscrete())
                     .ifPresent(free -> parts.add("a task reserves " + generic.getDiscrete() + " "
                             + cut(generic.getKind()) + ", and at most " + free + " is free there"));
         }
@@ -105,11 +105,11 @@ final class FilterDetails {
     }
 
     /** The most that a node has free; empty if that is enough. */
-    private static Optional<Long> most(
+    private static Optional<Long> maximum(
             Collection<Candidate> candidates, ToLongFunction<FreeResources> amount, long wanted) {
-        long most =
+        long maximum =
                 candidates.stream().map(Candidate::free).mapToLong(amount).max().orElse(0);
-        return most < wanted ? Optional.of(Math.max(0, most)) : Optional.empty();
+        return maximum < wanted ? Optional.of(Math.max(0, maximum)) : Optional.empty();
     }
 
     static String plugins(List<NodeFilter.Plugin> wanted, Collection<Candidate> leftOut) {
@@ -160,7 +160,7 @@ final class FilterDetails {
     }
 
     /** The reason why a node cannot take any task; empty if there is none. */
-    static Optional<String> standing(Node node) {
+    static Optional<String> unavailability(Node node) {
         return switch (node.getStatus().getState()) {
             case NODE_DOWN -> Optional.of("which is down");
             case NODE_DISCONNECTED, NODE_UNKNOWN -> Optional.of("which is not connected");

@@ -37,7 +37,7 @@ final class NodeAddresses {
     }
 
     /** Whether each of the networks has addresses for this many more nodes. */
-    boolean suffice(int nodes, List<NetworkAttachment> networks) {
+    boolean enoughFor(int nodes, List<NetworkAttachment> networks) {
         return networks.stream().allMatch(attached -> attached.getAddress().isEmpty() || free(attached) >= nodes);
     }
 

@@ -260,7 +260,7 @@ final class PlacementPass {
         var failing = remembering.isEmpty() ? Set.<String>of() : FailureHistory.failing(remembering, now);
         var passing = candidates.shortlist(
                 // Once a network is full only its own nodes pass, and these may stand anywhere in the order.
-                addresses.suffice(tasks, group.networks()) ? tasks : Integer.MAX_VALUE,
+                addresses.enoughFor(tasks, group.networks()) ? tasks : Integer.MAX_VALUE,
                 Constraints.of(group.revision().getTask().getPlacement().getConstraintsList()),
                 candidate -> passes(filters, candidate, Optional.empty()),
                 candidate -> candidate.activeOf(group.serviceId()) == 0

@@ -47,7 +47,7 @@ public final class SchedulerReconciler implements ControlLoop {
             return Decision.NOTHING;
         }
         var pass = new PlacementPass(state, now, name(), MAX_TASKS);
-        var groups = touched.everything() ? all(state) : hopeful(state, pass, touched);
+        var groups = touched.everything() ? all(state) : worthRetrying(state, pass, touched);
         for (var group : groups) {
             if (pass.full()) {
                 break;
@@ -71,7 +71,7 @@ public final class SchedulerReconciler implements ControlLoop {
      * The tasks worth trying: new ones, those that fit on a node that has more room now, and those whose service may no
      * longer have to wait.
      */
-    private static Collection<TaskGroup> hopeful(ClusterState state, PlacementPass pass, Touched touched) {
+    private static Collection<TaskGroup> worthRetrying(ClusterState state, PlacementPass pass, Touched touched) {
         var groups = new TreeMap<String, TaskGroup>();
         for (var id : touched.ids(Kind.KIND_TASK)) {
             state.task(id)
@@ -100,13 +100,13 @@ public final class SchedulerReconciler implements ControlLoop {
         }
         state.waitingTasks().forEach((revisionId, tasks) -> {
             if (!groups.containsKey(revisionId)) {
-                hopeful(state, pass, touched, tasks).ifPresent(group -> groups.put(revisionId, group));
+                worthRetrying(state, pass, touched, tasks).ifPresent(group -> groups.put(revisionId, group));
             }
         });
         return groups.values();
     }
 
-    private static Optional<TaskGroup> hopeful(
+    private static Optional<TaskGroup> worthRetrying(
             ClusterState state, PlacementPass pass, Touched touched, SortedMap<String, Task> tasks) {
         var first = tasks.firstEntry().getValue();
         if (!first.getNodeId().isEmpty()) {

@@ -68,9 +68,9 @@ final class VolumeHomes {
         }
         var counts = new HashMap<String, Integer>();
         volumes.forEach(volume -> state.nodesWithVolume(volume).forEach(id -> counts.merge(id, 1, Integer::sum)));
-        int most = counts.values().stream().mapToInt(count -> count).max().orElse(0);
+        int maximum = counts.values().stream().mapToInt(count -> count).max().orElse(0);
         return counts.entrySet().stream()
-                .filter(entry -> entry.getValue() == most)
+                .filter(entry -> entry.getValue() == maximum)
                 .map(entry -> state.node(entry.getKey()))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Node::getId))
@@ -161,9 +161,9 @@ final class VolumeHomes {
             return Explanation.of(filters, homes, former);
         }
         var home = homes.iterator().next().node();
-        var flaw = FilterDetails.standing(home).or(() -> unmetConstraint(home));
-        var reasons = flaw.isPresent()
-                ? Explanation.inBrief(filters, homes, former) + ": "
+        var obstacle = FilterDetails.unavailability(home).or(() -> unmetConstraint(home));
+        var reasons = obstacle.isPresent()
+                ? Explanation.summary(filters, homes, former) + ": "
                 : Explanation.of(filters, homes, former) + "; ";
         var here = volumes.stream()
                 .filter(volume -> has(home, volume))
@@ -171,7 +171,7 @@ final class VolumeHomes {
                 .toList();
         return reasons + (here.size() == 1 ? "volume " : "volumes ") + String.join(", ", here)
                 + (here.size() == 1 ? " is on " : " are on ") + FilterDetails.name(home)
-                + flaw.map(text -> ", " + text).orElse("")
+                + obstacle.map(text -> ", " + text).orElse("")
                 + "; the volume label " + HomeVolumes.MAY_START_EMPTY
                 + "=true lets the service start elsewhere without the data";
     }

@@ -42,7 +42,7 @@ final class WaitingReasons {
             if (written == limit) {
                 break;
             }
-            if (!isNews(task, reason, pause)) {
+            if (!needsWrite(task, reason, pause)) {
                 continue;
             }
             written++;
@@ -65,7 +65,7 @@ final class WaitingReasons {
         return review.nextWakeup();
     }
 
-    private boolean isNews(Task task, String reason, Duration pause) {
+    private boolean needsWrite(Task task, String reason, Duration pause) {
         var known = task.getStatus().getErr();
         if (known.equals(reason)) {
             return false;

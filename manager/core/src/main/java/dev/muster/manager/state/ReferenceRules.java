@@ -66,9 +66,10 @@ final class ReferenceRules {
         }
     }
 
-    private static void task(ClusterState draft, ObjectKey key, boolean born, Task task, Consumer<Rejection> reject) {
+    private static void task(
+            ClusterState draft, ObjectKey key, boolean created, Task task, Consumer<Rejection> reject) {
         var serviceKey = ObjectKey.service(task.getServiceId());
-        if (born
+        if (created
                 && draft.service(task.getServiceId())
                         .map(Service::getPendingDelete)
                         .orElse(true)) {

@@ -112,12 +112,12 @@ public final class CfsslAuthority implements ExternalAuthority {
     }
 
     private static String errors(JsonNode answer) {
-        var said = answer.path("errors")
+        var messages = answer.path("errors")
                 .valueStream()
                 .map(error -> error.path("message").asText())
                 .filter(text -> !text.isEmpty())
                 .toList();
-        return said.isEmpty() ? "it does not say why" : String.join("; ", said);
+        return messages.isEmpty() ? "it does not say why" : String.join("; ", messages);
     }
 
     private <T> HttpResponse<T> send(

@@ -68,8 +68,8 @@ public final class ClusterUsage {
     /** The latest usage of all nodes. */
     public synchronized UsageView latest() {
         if (old(latest)) {
-            var told = leader.latest().orElseGet(own::latest);
-            latest = new Kept<>(UsageView.of(told), nanoTime.getAsLong());
+            var response = leader.latest().orElseGet(own::latest);
+            latest = new Kept<>(UsageView.of(response), nanoTime.getAsLong());
         }
         return latest.value();
     }
@@ -95,11 +95,11 @@ public final class ClusterUsage {
         var request = TaskUsageHistoryRequest.newBuilder();
         byNode.values().forEach(request::addNodes);
         var built = request.build();
-        var told = cached(taskHistories, built, () -> leader.history(built).orElseGet(() -> own.history(built)));
+        var response = cached(taskHistories, built, () -> leader.history(built).orElseGet(() -> own.history(built)));
         var now = clock.instant();
         var histories = new HashMap<String, List<TaskPoint>>();
         for (Task task : tasks) {
-            var points = told.getTasksMap().get(Ids.number(task.getId()));
+            var points = response.getTasksMap().get(Ids.number(task.getId()));
             if (points != null) {
                 histories.put(task.getId(), points(points, now));
             }
@@ -119,12 +119,12 @@ public final class ClusterUsage {
         return kept.value();
     }
 
-    private static List<TaskPoint> points(Points told, Instant now) {
-        return IntStream.range(0, told.getSecondsAgoCount())
+    private static List<TaskPoint> points(Points response, Instant now) {
+        return IntStream.range(0, response.getSecondsAgoCount())
                 .mapToObj(i -> new TaskPoint(
-                        now.minusSeconds(told.getSecondsAgo(i)),
-                        told.getCpuPercent(i),
-                        told.getMemoryKib(i) * BYTES_PER_KIB))
+                        now.minusSeconds(response.getSecondsAgo(i)),
+                        response.getCpuPercent(i),
+                        response.getMemoryKib(i) * BYTES_PER_KIB))
                 .toList();
     }
 
@@ -132,8 +132,8 @@ public final class ClusterUsage {
         return nanoTime.getAsLong() - kept.nanos() >= KEPT.toNanos();
     }
 
-    private static List<Point> points(UsageHistoryResponse told, Instant now) {
-        return told.getPointsList().stream()
+    private static List<Point> points(UsageHistoryResponse response, Instant now) {
+        return response.getPointsList().stream()
                 .map(point -> new Point(
                         now.minusSeconds(point.getSecondsAgo()),
                         point.getCpuPercent(),

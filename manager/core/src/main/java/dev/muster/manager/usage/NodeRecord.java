@@ -50,8 +50,8 @@ final class NodeRecord {
         this.heardSecond = second;
         this.freshUntil = freshUntil;
         if (whole) {
-            latest = sound(change) ? change : NodeUsage.getDefaultInstance();
-        } else if (!change.equals(NodeUsage.getDefaultInstance()) && sound(change)) {
+            latest = isValid(change) ? change : NodeUsage.getDefaultInstance();
+        } else if (!change.equals(NodeUsage.getDefaultInstance()) && isValid(change)) {
             latest = with(latest, change);
         }
         if (latest.getMemoryKib() > 0) {
@@ -89,7 +89,7 @@ final class NodeRecord {
         }
     }
 
-    private static boolean sound(NodeUsage usage) {
+    private static boolean isValid(NodeUsage usage) {
         return usage.getTasksCount() <= MAX_TASKS
                 && usage.getTaskCpuPercentCount() == usage.getTasksCount()
                 && usage.getTaskMemoryKibCount() == usage.getTasksCount();

@@ -32,7 +32,8 @@ final class ChangeDetail {
                 case User user -> List.of("role: " + user.getRole());
                 case Service service ->
                     List.of("image: "
-                            + brief(service.getSpec().getTask().getContainer().getImage()));
+                            + abbreviated(
+                                    service.getSpec().getTask().getContainer().getImage()));
                 default -> List.of();
             };
         }
@@ -68,12 +69,12 @@ final class ChangeDetail {
         var field = change.getField().replaceFirst("^annotations\\.", "");
         return change.getHidden()
                 ? field
-                : field + ": " + (change.hasBefore() ? brief(change.getBefore()) : "(none)") + " -> "
-                        + (change.hasAfter() ? brief(change.getAfter()) : "(none)");
+                : field + ": " + (change.hasBefore() ? abbreviated(change.getBefore()) : "(none)") + " -> "
+                        + (change.hasAfter() ? abbreviated(change.getAfter()) : "(none)");
     }
 
     /** Shortens an image's digest. */
-    private static String brief(String value) {
+    private static String abbreviated(String value) {
         return value.replaceFirst("(@sha256:\\p{XDigit}{12})\\p{XDigit}+$", "$1");
     }
 

@@ -121,7 +121,7 @@ public final class Writer {
             if (!(outcome instanceof ProposalResult.Rejected rejected)) {
                 throw new WriteFailure(outcome);
             }
-            if (!outrun(rejected.reasons())) {
+            if (!isConflict(rejected.reasons())) {
                 refusals++;
             }
             if (refusals >= MAX_REFUSALS || attempt >= MAX_ATTEMPTS) {
@@ -150,24 +150,24 @@ public final class Writer {
     public void note(AuditEntry entry) {
         var state = states.current();
         var actor = CurrentActor.current();
-        var told = Audit.categorized(entry, state).toBuilder();
-        actor.ifPresent(told::setActor);
+        var categorized = Audit.categorized(entry, state).toBuilder();
+        actor.ifPresent(categorized::setActor);
         boolean kept = entry.getCategory() == AuditEntry.Category.ACTION
                 ? FeatureLevels.keepsAudit(state)
                 : FeatureLevels.keepsAuditCategories(state);
         if (kept) {
             var outcome = proposer.propose(new ChangeSetBuilder(clock.instant(), entry.getAction(), actor)
-                    .audit(told.build())
+                    .audit(categorized.build())
                     .build());
             if (!outcome.accepted()) {
                 throw new WriteFailure(outcome);
             }
         }
-        AuditLog.write(told.build());
+        AuditLog.write(categorized.build());
     }
 
     /** Whether somebody else wrote in between, so that trying again is likely to go through. */
-    private static boolean outrun(List<Rejection> reasons) {
+    private static boolean isConflict(List<Rejection> reasons) {
         return reasons.stream()
                 .allMatch(reason ->
                         reason instanceof Rejection.VersionConflict || reason instanceof Rejection.RequirementFailed);

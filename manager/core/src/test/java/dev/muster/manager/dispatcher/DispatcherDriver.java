@@ -77,16 +77,18 @@ public final class DispatcherDriver implements AutoCloseable {
 
     /** Blocks. Returns the id of the session. */
     public String register(String nodeId, String address, SessionRequest request, SessionStream stream) {
-        return dispatcher.register(nodeId, address, request, outlet(stream)).id();
+        return dispatcher
+                .register(nodeId, address, request, messageStream(stream))
+                .id();
     }
 
-    private static LatestOnlyStream<SessionMessage> outlet(SessionStream stream) {
+    private static LatestOnlyStream<SessionMessage> messageStream(SessionStream stream) {
         var call = new FakeStream<SessionMessage>();
         call.onSent = stream::told;
         call.onFailure = cause -> stream.ended(Status.fromThrowable(cause));
-        var outlet = LatestOnlyStream.to(call);
+        var messageStream = LatestOnlyStream.to(call);
         stream.opened(call.onCancel);
-        return outlet;
+        return messageStream;
     }
 
     public Duration heartbeat(String nodeId, String sessionId) {
@@ -122,7 +124,7 @@ public final class DispatcherDriver implements AutoCloseable {
 
         /** Whether there may be something to say. */
         public boolean due() {
-            return feed.hasNews();
+            return feed.hasPending();
         }
 
         public void acknowledge(Generation applied) {

@@ -86,8 +86,8 @@ final class DispatcherFixture {
 
     /** The time goes by with as many passes as its thread makes at least. */
     void pass(Dispatcher passing, Duration time) {
-        for (long left = time.toNanos(); left > 0; left -= Heartbeats.MAX_REST.toNanos()) {
-            nanos.addAndGet(Math.min(left, Heartbeats.MAX_REST.toNanos()));
+        for (long left = time.toNanos(); left > 0; left -= Heartbeats.MAX_SLEEP.toNanos()) {
+            nanos.addAndGet(Math.min(left, Heartbeats.MAX_SLEEP.toNanos()));
             passing.passHeartbeats();
             passing.passUpdates();
         }

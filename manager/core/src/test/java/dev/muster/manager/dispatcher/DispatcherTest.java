@@ -172,7 +172,7 @@ class DispatcherTest {
     void aNodeWhoseAgentHasGoneIsDisconnectedThenDown() {
         var agent = fixture.agent("node1");
         agent.stream.onCancel.run();
-        fixture.pass(AgentConnections.BLIP.minusNanos(1));
+        fixture.pass(AgentConnections.MIN_ABSENCE.minusNanos(1));
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);
 
         fixture.pass(Duration.ofNanos(1));
@@ -183,10 +183,10 @@ class DispatcherTest {
         fixture.pass(Duration.ofSeconds(1));
         assertThat(cluster.state().version()).as("said once").isEqualTo(version);
 
-        fixture.pass(PERIOD.multipliedBy(3).minus(AgentConnections.BLIP).minusSeconds(1));
+        fixture.pass(PERIOD.multipliedBy(3).minus(AgentConnections.MIN_ABSENCE).minusSeconds(1));
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_DOWN);
         assertThat(status("node1").getMessage()).isEqualTo("heartbeat failure");
-        fixture.pass(AgentConnections.BLIP);
+        fixture.pass(AgentConnections.MIN_ABSENCE);
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_DOWN);
     }
 
@@ -194,11 +194,11 @@ class DispatcherTest {
     void anAgentThatIsBackSoonHasNotBeenAway() {
         var agent = fixture.agent("node1");
         agent.stream.onCancel.run();
-        fixture.pass(AgentConnections.BLIP.minusNanos(1));
+        fixture.pass(AgentConnections.MIN_ABSENCE.minusNanos(1));
         fixture.agent("node1");
         long version = cluster.state().version();
 
-        fixture.pass(AgentConnections.BLIP);
+        fixture.pass(AgentConnections.MIN_ABSENCE);
 
         assertThat(cluster.state().version()).isEqualTo(version);
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);
@@ -210,11 +210,11 @@ class DispatcherTest {
         long first = visits.begin("node1");
         long second = visits.begin("node1");
         visits.end("node1", first);
-        fixture.nanos.addAndGet(AgentConnections.BLIP.toNanos());
+        fixture.nanos.addAndGet(AgentConnections.MIN_ABSENCE.toNanos());
         assertThat(visits.missed()).isEmpty();
 
         visits.end("node1", second);
-        fixture.nanos.addAndGet(AgentConnections.BLIP.toNanos());
+        fixture.nanos.addAndGet(AgentConnections.MIN_ABSENCE.toNanos());
         assertThat(visits.missed()).containsExactly("node1");
     }
 
@@ -334,7 +334,7 @@ class DispatcherTest {
 
         fixture.pass(Duration.ofSeconds(1));
         assertThat(other.feed.confirmed(version)).isTrue();
-        assertThat(other.feed.hasNews()).isFalse();
+        assertThat(other.feed.hasPending()).isFalse();
     }
 
     @Test

@@ -35,11 +35,11 @@ class NodeClaimsTest {
 
     @Test
     void aDescriptionHasALimit() {
-        assertThatCode(() -> NodeClaims.requireModest(
+        assertThatCode(() -> NodeClaims.requireSizeLimit(
                         "node1",
                         NodeDescription.newBuilder().putEngineLabels("a", "b").build()))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> NodeClaims.requireModest(
+        assertThatThrownBy(() -> NodeClaims.requireSizeLimit(
                         "node1",
                         NodeDescription.newBuilder()
                                 .putEngineLabels("a", "b".repeat(70_000))

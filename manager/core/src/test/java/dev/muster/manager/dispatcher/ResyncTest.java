@@ -75,8 +75,8 @@ class ResyncTest {
     /** Registers, takes the whole, confirms it, and lives on. Returns how many peers it has. */
     private static Callable<Integer> agent(Dispatcher dispatcher, String nodeId) {
         return () -> {
-            var outlet = LatestOnlyStream.to(new FakeStream<SessionMessage>());
-            var session = dispatcher.register(nodeId, "192.0.2.1", DispatcherFixture.request(nodeId), outlet);
+            var messageStream = LatestOnlyStream.to(new FakeStream<SessionMessage>());
+            var session = dispatcher.register(nodeId, "192.0.2.1", DispatcherFixture.request(nodeId), messageStream);
             var feed = dispatcher.openFeed(session, List.of());
             var messages = feed.await(() -> true).orElseThrow();
             assertThat(messages.getFirst().getType()).isEqualTo(AssignmentsMessage.Type.COMPLETE);

@@ -260,7 +260,7 @@ class DataKeyRotatorTest {
     void aJoiningManagerCountsAsAHolderOnceItHasTheKeys() {
         manager("n4");
         disks.put("n4", new Disk());
-        leader("n1").tell("n4.a", "n4", "n4:2377");
+        leader("n1").sendKeys("n4.a", "n4", "n4:2377");
         assertThat(cluster().getDataKeyRotation().getHoldersList()).contains("n4.a");
         wish();
         leader("n1").pass();

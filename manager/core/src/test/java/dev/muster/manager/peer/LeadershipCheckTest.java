@@ -3,7 +3,7 @@ package dev.muster.manager.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.manager.peer.LeadershipCheck.Answer;
-import dev.muster.manager.peer.LeadershipCheck.Hearing;
+import dev.muster.manager.peer.LeadershipCheck.AnswerListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
  * managers.
  */
 class LeadershipCheckTest {
-    private record Question(String member, Hearing hearing) {}
+    private record Question(String member, AnswerListener callback) {}
 
     private final List<Question> questions = new ArrayList<>();
     private final ScriptedReadLog log = new ScriptedReadLog("a");
 
     private final LeadershipCheck check =
-            new LeadershipCheck(log, (member, hearing) -> questions.add(new Question(member, hearing)));
+            new LeadershipCheck(log, (member, callback) -> questions.add(new Question(member, callback)));
 
     @BeforeEach
     void lead() {
@@ -31,20 +31,20 @@ class LeadershipCheckTest {
 
     /** Answers what was asked of that member first, and has not been answered. */
     private void answer(String member, long epoch, String as, long term) {
-        take(member).heard(Optional.of(new Answer(epoch, as, term)));
+        take(member).onAnswer(Optional.of(new Answer(epoch, as, term)));
     }
 
     private void answer(String member, long term) {
         answer(member, 7, member, term);
     }
 
-    private Hearing take(String member) {
+    private AnswerListener take(String member) {
         var asked = questions.stream()
                 .filter(question -> question.member().equals(member))
                 .findFirst()
                 .orElseThrow();
         questions.remove(asked);
-        return asked.hearing();
+        return asked.callback();
     }
 
     @Test
@@ -72,8 +72,8 @@ class LeadershipCheckTest {
     void norDoesSilence() {
         var outcome = check.leadingTerm();
 
-        take("b").heard(Optional.empty());
-        take("c").heard(Optional.empty());
+        take("b").onAnswer(Optional.empty());
+        take("c").onAnswer(Optional.empty());
 
         assertThat(outcome).isCompletedWithValue(0L);
     }

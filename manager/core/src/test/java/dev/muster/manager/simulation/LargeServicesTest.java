@@ -49,7 +49,7 @@ class LargeServicesTest {
         var job = cluster.create(Specs.service("job").setReplicatedJob(ReplicatedJobMode.getDefaultInstance()));
         var born = Orchestrators.loops().stream()
                 .map(loop -> loop.decide(cluster.state(), cluster.now(), new SplittableRandom(1), Touched.EVERYTHING))
-                .flatMap(LargeServicesTest::births)
+                .flatMap(LargeServicesTest::creations)
                 .toList();
         assertThat(born).hasSizeBetween(1000, SOME_THOUSAND);
         assertThat(born).filteredOn(modest::equals).hasSize(3);
@@ -103,7 +103,7 @@ class LargeServicesTest {
                 .isEqualTo(500 * (30 - 21));
     }
 
-    private static Stream<String> births(Decision decision) {
+    private static Stream<String> creations(Decision decision) {
         return decision.changeSets().stream()
                 .flatMap(changeSet -> changeSet.getChangesList().stream())
                 .filter(change -> change.getAction() == Change.Action.CREATE

@@ -55,16 +55,16 @@ public final class ContainerCalls {
     /**
      * Records an action on a container in the audit log, before the action runs.
      *
-     * @param deed such as {@code StopContainer}
+     * @param action such as {@code StopContainer}
      * @throws ControlFailure if it cannot be recorded
      */
-    public void record(Task task, String deed, String detail) {
-        transactions.note(entry(task, deed, detail));
+    public void record(Task task, String action, String detail) {
+        transactions.note(entry(task, action, detail));
     }
 
-    public static AuditEntry entry(Task task, String deed, String detail) {
+    public static AuditEntry entry(Task task, String action, String detail) {
         return AuditEntry.newBuilder()
-                .setAction(deed)
+                .setAction(action)
                 .addSubjects(RecordedExec.subject(task))
                 .setDetail(detail)
                 .build();

@@ -25,7 +25,7 @@ final class ContainerTargets {
         return state.task(reference)
                 .filter(ContainerTargets::hasContainer)
                 .or(() -> named(state, reference))
-                .or(() -> begun(state, reference))
+                .or(() -> byPrefix(state, reference))
                 .orElseThrow(() -> new ControlFailure(RpcCode.NOT_FOUND, "No such container: " + reference));
     }
 
@@ -45,23 +45,23 @@ final class ContainerTargets {
                         .min(BEST));
     }
 
-    private static Optional<Task> begun(ClusterState state, String beginning) {
-        List<Task> found = beginning.isEmpty()
+    private static Optional<Task> byPrefix(ClusterState state, String prefix) {
+        List<Task> found = prefix.isEmpty()
                 ? List.of()
-                : begunBy(state, beginning)
+                : withPrefix(state, prefix)
                         .filter(ContainerTargets::hasContainer)
                         .limit(2)
                         .toList();
         if (found.size() > 1) {
-            throw ControlFailure.invalid("Multiple IDs found with provided prefix: " + beginning);
+            throw ControlFailure.invalid("Multiple IDs found with provided prefix: " + prefix);
         }
         return found.stream().findFirst();
     }
 
     /** Tasks whose id or container id has this prefix. */
-    static Stream<Task> begunBy(ClusterState state, String beginning) {
+    static Stream<Task> withPrefix(ClusterState state, String prefix) {
         return state.tasks().values().stream()
-                .filter(task -> task.getId().startsWith(beginning)
-                        || task.getStatus().getContainer().getContainerId().startsWith(beginning));
+                .filter(task -> task.getId().startsWith(prefix)
+                        || task.getStatus().getContainer().getContainerId().startsWith(prefix));
     }
 }

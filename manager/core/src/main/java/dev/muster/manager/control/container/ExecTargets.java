@@ -45,14 +45,14 @@ final class ExecTargets {
         }
         return named(state, reference)
                 .map(service -> best(state, service, "service " + reference, _ -> true))
-                .orElseGet(() -> running(begun(state, reference)));
+                .orElseGet(() -> running(byPrefix(state, reference)));
     }
 
     private static Optional<Service> named(ClusterState state, String reference) {
         return state.service(reference).or(() -> state.serviceNamed(reference)).filter(one -> !one.getPendingDelete());
     }
 
-    private static Task begun(ClusterState state, String reference) {
+    private static Task byPrefix(ClusterState state, String reference) {
         try {
             return Lookup.task(state, reference);
         } catch (ControlFailure e) {
@@ -61,7 +61,7 @@ final class ExecTargets {
             }
             var containers = reference.isEmpty()
                     ? List.<Task>of()
-                    : ContainerTargets.begunBy(state, reference).limit(2).toList();
+                    : ContainerTargets.withPrefix(state, reference).limit(2).toList();
             if (containers.size() == 1) {
                 return containers.getFirst();
             }

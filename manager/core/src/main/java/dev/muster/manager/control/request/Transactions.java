@@ -37,9 +37,9 @@ public final class Transactions {
     }
 
     /** Waits until this manager's state matches the predicate, or until the timeout. */
-    public void await(Predicate<ClusterState> like, Duration most) {
+    public void await(Predicate<ClusterState> like, Duration maximum) {
         try {
-            var _ = states.await(like, most);
+            var _ = states.await(like, maximum);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

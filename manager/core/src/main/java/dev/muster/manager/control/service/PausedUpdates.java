@@ -38,7 +38,8 @@ final class PausedUpdates {
         var explained = service.toBuilder();
         explained
                 .getUpdateStatusBuilder()
-                .setMessage(service.getUpdateStatus().getMessage() + reason(state, service) + standing(state, service));
+                .setMessage(
+                        service.getUpdateStatus().getMessage() + reason(state, service) + progressText(state, service));
         return explained.build();
     }
 
@@ -55,7 +56,7 @@ final class PausedUpdates {
                         .orElse("");
     }
 
-    private static String standing(ClusterState state, Service service) {
+    private static String progressText(ClusterState state, Service service) {
         var name = service.getSpec().getAnnotations().getName();
         long updated = state.tasksByService(service.getId()).stream()
                 .filter(task -> task.getRevision() == service.getRevision()

@@ -44,13 +44,13 @@ final class TaskLimit {
                 .filter(Node::hasManagerStatus)
                 .min(Comparator.comparingLong(TaskLimit::heapBytes));
         long heap = smallest.map(TaskLimit::heapBytes).orElse(MIN_HEAP_BYTES);
-        long most = StateBounds.capacity(heap) / TASK_BYTES;
+        long maximum = StateBounds.capacity(heap) / TASK_BYTES;
         long others = services.stream()
                 .filter(service -> !service.getPendingDelete()
                         && !service.getId().equals(stored.map(Service::getId).orElse("")))
-                .mapToLong(service -> Math.min(most, Replicas.slots(service.getSpec())))
+                .mapToLong(service -> Math.min(maximum, Replicas.slots(service.getSpec())))
                 .sum();
-        long free = Math.max(0, most - others);
+        long free = Math.max(0, maximum - others);
         if (wanted > free) {
             throw ControlFailure.invalid(wanted + " tasks are more than this cluster can hold: at most " + free
                     + " for this service" + (others == 0 ? "" : ", as others have " + others) + ". Manager "
@@ -60,7 +60,7 @@ final class TaskLimit {
     }
 
     private static long heapBytes(Node manager) {
-        long said = manager.getDescription().getHeapBytes();
-        return said == 0 ? MIN_HEAP_BYTES : said;
+        long reported = manager.getDescription().getHeapBytes();
+        return reported == 0 ? MIN_HEAP_BYTES : reported;
     }
 }

@@ -13,24 +13,24 @@ import java.util.List;
 record ServiceActions(ClusterState state, Differences differences) {
     /** @param after the service as the deploy leaves it */
     StackAction of(StackAction.Action action, Service after) {
-        var told = StackAction.newBuilder()
+        var result = StackAction.newBuilder()
                 .setAction(action)
                 .setKind(Kind.KIND_SERVICE)
                 .setName(after.getSpec().getAnnotations().getName())
                 .setId(after.getId());
         switch (action) {
             case CREATE ->
-                told.addChanges(FieldChange.newBuilder()
+                result.addChanges(FieldChange.newBuilder()
                         .setField("image")
                         .setAfter(after.getSpec().getTask().getContainer().getImage()));
             case UPDATE ->
-                told.addAllChanges(changes(state.service(after.getId()).orElseThrow(), after));
+                result.addAllChanges(changes(state.service(after.getId()).orElseThrow(), after));
             case REMOVE, UNCHANGED, UNRECOGNIZED -> {}
         }
         if (action != StackAction.Action.UNCHANGED) {
-            TaskTurnovers.of(state, after).ifPresent(told::setTasks);
+            TaskTurnovers.of(state, after).ifPresent(result::setTasks);
         }
-        return told.build();
+        return result.build();
     }
 
     private List<FieldChange> changes(Service before, Service after) {

@@ -63,7 +63,7 @@ final class StackPlan {
     private final Map<String, Service> staying;
 
     private final Differences differences;
-    private final ServiceActions told;
+    private final ServiceActions serviceActions;
 
     /**
      * @param actions in the order in which people expect them to be carried out
@@ -89,7 +89,7 @@ final class StackPlan {
         this.ownership = new StackOwnership(state, stack);
         this.staying = new TreeMap<>(state.services());
         this.differences = new Differences(this::networkName, showsValues);
-        this.told = new ServiceActions(state, differences);
+        this.serviceActions = new ServiceActions(state, differences);
     }
 
     private String networkName(String id) {
@@ -146,7 +146,7 @@ final class StackPlan {
                 var leaving = service.toBuilder().setPendingDelete(true).build();
                 changes.update(leaving);
                 staying.remove(service.getId());
-                actions.add(told.of(StackAction.Action.REMOVE, leaving));
+                actions.add(serviceActions.of(StackAction.Action.REMOVE, leaving));
             }
         }
     }
@@ -258,7 +258,7 @@ final class StackPlan {
             if (stored.isEmpty()) {
                 var created = Services.put(state, changes, SpecChange.created(Ids.create(random), resolved, now));
                 staying.put(created.getId(), created);
-                actions.add(told.of(StackAction.Action.CREATE, created));
+                actions.add(serviceActions.of(StackAction.Action.CREATE, created));
             } else {
                 update(stored.get(), resolved);
             }
@@ -286,11 +286,11 @@ final class StackPlan {
         }
         staying.put(stored.getId(), next.build());
         if (Replicas.sameSpec(wanted, stored.getSpec()) && !paused(stored)) {
-            actions.add(told.of(StackAction.Action.UNCHANGED, stored));
+            actions.add(serviceActions.of(StackAction.Action.UNCHANGED, stored));
             return;
         }
         var changed = Services.put(state, changes, Services.changed(state, stored, wanted, now));
-        actions.add(told.of(StackAction.Action.UPDATE, changed));
+        actions.add(serviceActions.of(StackAction.Action.UPDATE, changed));
     }
 
     /** Deploying again resumes a paused update. */

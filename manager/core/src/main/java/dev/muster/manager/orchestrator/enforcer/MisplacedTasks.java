@@ -53,19 +53,19 @@ final class MisplacedTasks {
         if (NodeEligibility.unreachable(node)) {
             return Map.of();
         }
-        var misfits = new TreeMap<String, String>();
+        var misplaced = new TreeMap<String, String>();
         switch (node.orElseThrow().getSpec().getAvailability()) {
             case AVAILABILITY_DRAIN ->
                 state.tasksByNode(nodeId).values().stream()
                         .filter(task -> SlotTasks.isPlaced(task) && !staysWithNode(task))
-                        .forEach(task -> misfits.put(task.getId(), DRAINED));
-            case AVAILABILITY_ACTIVE -> measure(node.orElseThrow(), misfits);
+                        .forEach(task -> misplaced.put(task.getId(), DRAINED));
+            case AVAILABILITY_ACTIVE -> measure(node.orElseThrow(), misplaced);
             case AVAILABILITY_PAUSE, UNRECOGNIZED -> {}
         }
-        return misfits;
+        return misplaced;
     }
 
-    private void measure(Node node, Map<String, String> misfits) {
+    private void measure(Node node, Map<String, String> misplaced) {
         // A node that has not said what it has is not known to have too little.
         boolean described = node.getDescription().hasResources();
         var free = FreeResources.of(node);
@@ -74,9 +74,9 @@ final class MisplacedTasks {
                 continue;
             }
             if (!staysWithNode(task) && isExcluded(task, node)) {
-                misfits.put(task.getId(), CONSTRAINTS);
+                misplaced.put(task.getId(), CONSTRAINTS);
             } else if (described && !StopFirst.sharesPlace(state, task) && !fits(node, free, task)) {
-                misfits.put(task.getId(), RESOURCES);
+                misplaced.put(task.getId(), RESOURCES);
             }
         }
     }

@@ -55,16 +55,16 @@ final class MovePass {
      * The minimum time that a task stays on a node where it does not fit. If loops judged a node differently, the task
      * would otherwise move without end.
      */
-    private static final Duration REST = Duration.ofSeconds(1);
+    private static final Duration MIN_STAY = Duration.ofSeconds(1);
 
     /** How soon to check again whether another task may move, because its node is not touched when its turn comes. */
-    private static final Duration TURN = Duration.ofSeconds(2);
+    private static final Duration RECHECK = Duration.ofSeconds(2);
 
     private final ClusterState state;
     private final Instant now;
     private final Replacements replacements;
     private final String origin;
-    private final MisplacedTasks misfits;
+    private final MisplacedTasks misplaced;
     private final Map<String, Integer> underWay = new HashMap<>();
     private final Map<String, Boolean> findsNoNode = new HashMap<>();
     private final List<ChangeSet> changeSets = new ArrayList<>();
@@ -75,7 +75,7 @@ final class MovePass {
         this.now = now;
         this.replacements = new Replacements(state, random, now);
         this.origin = origin;
-        this.misfits = new MisplacedTasks(state);
+        this.misplaced = new MisplacedTasks(state);
     }
 
     Decision decision() {
@@ -83,11 +83,11 @@ final class MovePass {
     }
 
     /** Decides on the tasks of one node. Returns whether this pass has room for another node's tasks. */
-    boolean look(String nodeId) {
+    boolean decideOn(String nodeId) {
         if (NodeEligibility.unreachable(state.node(nodeId))) {
             return true;
         }
-        var leaving = misfits.on(nodeId);
+        var leaving = misplaced.on(nodeId);
         for (var task : state.tasksByNode(nodeId).values()) {
             var service = state.service(task.getServiceId()).filter(found -> !found.getPendingDelete());
             if (service.isEmpty() || !isOurs(service.get(), task)) {
@@ -113,9 +113,9 @@ final class MovePass {
     }
 
     private void move(Service service, Task task, String reason) {
-        var rested = Timestamps.instant(task.getMeta().getCreatedAt()).plus(REST);
-        if (!reason.isEmpty() && rested.isAfter(now)) {
-            wakeAt(rested);
+        var earliest = Timestamps.instant(task.getMeta().getCreatedAt()).plus(MIN_STAY);
+        if (!reason.isEmpty() && earliest.isAfter(now)) {
+            wakeAt(earliest);
             return;
         }
         var others = others(service, task);
@@ -161,7 +161,7 @@ final class MovePass {
         boolean covered = others.stream()
                 .filter(other -> !stuck.contains(other))
                 // A task that waits for this one still needs a successor.
-                .filter(other -> !StopFirst.waits(other) && !misfits.include(other))
+                .filter(other -> !StopFirst.waits(other) && !misplaced.include(other))
                 .anyMatch(other ->
                         other.getRevision() == service.getRevision() || other.getRevision() == task.getRevision());
         if (!covered && RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE) {
@@ -177,7 +177,7 @@ final class MovePass {
         int moving = underWay.computeIfAbsent(service.getId(), _ -> underWay(service));
         long parallelism = service.getSpec().getUpdate().getParallelism();
         if (parallelism != 0 && Long.compareUnsigned(moving, parallelism) >= 0) {
-            wakeAt(now.plus(TURN));
+            wakeAt(now.plus(RECHECK));
             return;
         }
         var successor = replacements.of(service, task).setReplaces(task.getId());
@@ -190,7 +190,7 @@ final class MovePass {
     private int underWay(Service service) {
         return (int) state.slots(service.getId()).values().stream()
                 .flatMap(slot -> slot.values().stream())
-                .filter(task -> !task.getSuccessor().isEmpty() && SlotTasks.alive(task) && misfits.include(task))
+                .filter(task -> !task.getSuccessor().isEmpty() && SlotTasks.alive(task) && misplaced.include(task))
                 .count();
     }
 
@@ -249,7 +249,8 @@ final class MovePass {
      * Whether the other task runs and may stay; of two that both have to go, the one with the lower id stays longer.
      */
     private boolean takesOver(Task task, Task other) {
-        return TaskStates.up(other) && (!misfits.include(other) || other.getId().compareTo(task.getId()) < 0);
+        return TaskStates.up(other)
+                && (!misplaced.include(other) || other.getId().compareTo(task.getId()) < 0);
     }
 
     private static Task stopped(Task task, String reason) {

@@ -28,7 +28,7 @@ public final class MoveReconciler implements ControlLoop {
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var pass = new MovePass(state, now, random, name());
         for (var nodeId : touched.everything() ? state.nodes().keySet() : nodes(state, touched)) {
-            if (!pass.look(nodeId)) {
+            if (!pass.decideOn(nodeId)) {
                 break;
             }
         }

@@ -44,7 +44,7 @@ public final class GlobalReconciler implements ControlLoop {
                 var changes = new ChangeSetBuilder(now, name());
                 global.evict(tasks, SlotTasks::alive, changes);
                 changeSets.add(changes.build());
-            } else if (isActive(global.node().orElseThrow()) && !tasks.isHeld(service) && limit.births(1) > 0) {
+            } else if (isActive(global.node().orElseThrow()) && !tasks.isHeld(service) && limit.creations(1) > 0) {
                 var task = NewTasks.inSlot(service, Optional.of(tasks), random, now);
                 tasks.lastStarted().ifPresent(earlier -> replacements.resuming(task, service, earlier));
                 changeSets.add(new ChangeSetBuilder(now, name())

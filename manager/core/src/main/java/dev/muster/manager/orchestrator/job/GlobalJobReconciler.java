@@ -44,7 +44,7 @@ public final class GlobalJobReconciler implements ControlLoop {
                 global.evict(tasks, JobSlot::isActive, changes);
             } else if (NodeEligibility.takesTasks(global.node().orElseThrow())
                     && JobSlot.of(service, tasks) == JobSlot.OPEN
-                    && limit.births(1) > 0) {
+                    && limit.creations(1) > 0) {
                 var task = NewTasks.inSlot(service, Optional.of(SlotTasks.of(slot, all)), random, now);
                 changes.requireExists(ObjectKey.node(slot.nodeId()))
                         .create(task.setNodeId(slot.nodeId()).build());

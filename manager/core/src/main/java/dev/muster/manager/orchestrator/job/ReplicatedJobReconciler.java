@@ -92,14 +92,14 @@ public final class ReplicatedJobReconciler implements ControlLoop {
         }
         var mode = service.getSpec().getReplicatedJob();
         long missing = Math.min(Replicas.totalCompletions(mode) - taken.size(), Replicas.maxConcurrent(mode) - active);
-        int births = missing <= 0 ? 0 : limit.births(missing);
+        int creations = missing <= 0 ? 0 : limit.creations(missing);
         var changes = new ChangeSetBuilder(now, name()).require(service);
-        for (long number = 0; births > 0; number++) {
+        for (long number = 0; creations > 0; number++) {
             if (!taken.contains(number)) {
                 changes.create(NewTasks.inSlot(service, next(leaving, number), random, now)
                         .setSlot(number)
                         .build());
-                births--;
+                creations--;
             }
             if (changes.size() == CHUNK) {
                 changeSets.add(changes.build());

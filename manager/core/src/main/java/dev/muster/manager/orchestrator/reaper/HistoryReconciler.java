@@ -89,8 +89,8 @@ public final class HistoryReconciler implements ControlLoop {
             return clusterLimit;
         }
         // A task that may be tried several times keeps all its attempts for display.
-        long most = Math.min(MAX_TRIES, MAX_TRIES_OF_SERVICE / Math.max(slots, 1));
-        return Math.min(attempts, Math.max(most, clusterLimit - 1)) + 1;
+        long maximum = Math.min(MAX_TRIES, MAX_TRIES_OF_SERVICE / Math.max(slots, 1));
+        return Math.min(attempts, Math.max(maximum, clusterLimit - 1)) + 1;
     }
 
     /**

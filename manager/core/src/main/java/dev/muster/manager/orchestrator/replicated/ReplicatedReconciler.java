@@ -64,10 +64,10 @@ public final class ReplicatedReconciler implements ControlLoop {
         long replicas = Mode.replicas(service);
         List<SlotTasks> surplus = List.of();
         if (Long.compareUnsigned(held.size(), replicas) < 0) {
-            int births = limit.births(replicas - held.size());
-            fill(service, held, dead, births, now, random, changeSets);
+            int creations = limit.creations(replicas - held.size());
+            fill(service, held, dead, creations, now, random, changeSets);
         } else if (Long.compareUnsigned(held.size(), replicas) > 0) {
-            surplus = ScaleDown.byWorth(held).subList((int) replicas, held.size());
+            surplus = ScaleDown.byPriority(held).subList((int) replicas, held.size());
         }
         remove(service, surplus, limit, now, changeSets);
         remove(service, List.copyOf(dead.values()), limit, now, changeSets);
@@ -78,14 +78,14 @@ public final class ReplicatedReconciler implements ControlLoop {
             Service service,
             List<SlotTasks> held,
             Map<Long, SlotTasks> dead,
-            int births,
+            int creations,
             Instant now,
             RandomGenerator random,
             List<ChangeSet> changeSets) {
         var taken = new HashSet<Long>();
         held.forEach(slot -> taken.add(slot.slot().number()));
         var changes = new ChangeSetBuilder(now, name()).require(service);
-        int missing = births;
+        int missing = creations;
         for (long number = 1; missing > 0; number++) {
             if (taken.contains(number)) {
                 continue;

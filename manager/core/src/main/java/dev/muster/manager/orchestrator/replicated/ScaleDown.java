@@ -21,7 +21,7 @@ final class ScaleDown {
     private ScaleDown() {}
 
     /** The slots, those worth keeping first. */
-    static List<SlotTasks> byWorth(List<SlotTasks> slots) {
+    static List<SlotTasks> byPriority(List<SlotTasks> slots) {
         var ordered = new ArrayList<>(slots);
         ordered.sort(Comparator.comparing((SlotTasks slot) -> !runs(slot))
                 .thenComparing(slot -> slot.slot().number(), Long::compareUnsigned));

@@ -39,7 +39,7 @@ public final class PassLimit {
      * How many of a service's missing tasks may be created now. One service never gets the whole allowance, so that it
      * does not keep the others waiting.
      */
-    public int births(long missing) {
+    public int creations(long missing) {
         if (missing == 0) {
             return 0;
         }
@@ -50,9 +50,9 @@ public final class PassLimit {
             again(now.plus(FULL_PAUSE));
             return 0;
         }
-        int births = (int) Math.min(room, share(missing));
-        room -= births;
-        return births;
+        int creations = (int) Math.min(room, share(missing));
+        room -= creations;
+        return creations;
     }
 
     /** How many changes to the service's tasks may be made now. */
@@ -66,8 +66,8 @@ public final class PassLimit {
     }
 
     private int share(long wanted) {
-        long most = Math.min(left, left / 2 + 1);
-        int share = (int) (Long.compareUnsigned(wanted, most) < 0 ? wanted : most);
+        long maximum = Math.min(left, left / 2 + 1);
+        int share = (int) (Long.compareUnsigned(wanted, maximum) < 0 ? wanted : maximum);
         left -= share;
         if (share != wanted) {
             again(now);

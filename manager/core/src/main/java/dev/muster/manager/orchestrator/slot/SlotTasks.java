@@ -114,8 +114,8 @@ public record SlotTasks(Slot slot, List<Task> tasks) {
      */
     public boolean isDirty(ClusterState state, Service service) {
         var living = living();
-        var decisive = living.isEmpty() ? newest().stream().toList() : living;
-        return (living.size() > 1 && !isMoving()) || decisive.stream().anyMatch(task -> isDirty(state, service, task));
+        var relevant = living.isEmpty() ? newest().stream().toList() : living;
+        return (living.size() > 1 && !isMoving()) || relevant.stream().anyMatch(task -> isDirty(state, service, task));
     }
 
     /** Whether a task stays until another one of the slot runs. */

@@ -34,7 +34,7 @@ final class Capacity {
     private final Service service;
     private final Constraints constraints;
     private final List<PortConfig> hostPorts;
-    private final Iterator<Node> unseen;
+    private final Iterator<Node> unchecked;
     private long places;
 
     Capacity(ClusterState state, Service service) {
@@ -43,13 +43,13 @@ final class Capacity {
         this.constraints =
                 Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
         this.hostPorts = hostPorts(service.getSpec().getEndpoint().getPortsList());
-        this.unseen = state.nodes().values().iterator();
+        this.unchecked = state.nodes().values().iterator();
     }
 
     /** Whether there is a place in addition to all tasks that are to run. If so, the place is taken. */
     boolean takePlace() {
-        while (places == 0 && unseen.hasNext()) {
-            places = places(unseen.next(), Set.of());
+        while (places == 0 && unchecked.hasNext()) {
+            places = places(unchecked.next(), Set.of());
         }
         if (places == 0) {
             return false;
@@ -120,12 +120,13 @@ final class Capacity {
         if (hostPorts.stream().map(PortKey::of).anyMatch(taken::contains)) {
             return 0;
         }
-        long most = hostPorts.isEmpty() ? MAX : 1;
+        long maximum = hostPorts.isEmpty() ? MAX : 1;
         if (spec.getPlacement().getMaxReplicas() > 0 && !Mode.of(service).perNode()) {
-            most = Math.min(most, spec.getPlacement().getMaxReplicas() - ofService);
+            maximum = Math.min(maximum, spec.getPlacement().getMaxReplicas() - ofService);
         }
         long found = 0;
-        while (found < most && free.claim(spec.getResources().getReservations()).isPresent()) {
+        while (found < maximum
+                && free.claim(spec.getResources().getReservations()).isPresent()) {
             found++;
         }
         return found;

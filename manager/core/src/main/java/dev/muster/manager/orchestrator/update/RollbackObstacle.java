@@ -41,6 +41,6 @@ final class RollbackObstacle {
         return DependencyCycles.through(
                         service.getPreviousSpec(),
                         name -> state.serviceNamed(name).map(Service::getSpec))
-                .map(circle -> "services would wait for each other for ever: " + String.join(" -> ", circle));
+                .map(cycle -> "services would wait for each other for ever: " + String.join(" -> ", cycle));
     }
 }

@@ -66,7 +66,7 @@ public final class UpdateReconciler implements ControlLoop {
                         touched.ids(Kind.KIND_TASK).stream().map(state::task).flatMap(Optional::stream),
                         // A node that takes part again may carry outdated tasks of any global service.
                         touched.ids(Kind.KIND_NODE).stream().flatMap(node -> state.tasksByNode(node).values().stream()))
-                .filter(task -> isNews(state, task))
+                .filter(task -> needsPass(state, task))
                 .forEach(task -> services.add(task.getServiceId()));
         return services;
     }
@@ -75,7 +75,7 @@ public final class UpdateReconciler implements ControlLoop {
      * Whether the task may give an update work: it is live and not of the current revision, or runs alongside such a
      * task; or it is being removed, because updates wait for scaling down.
      */
-    private static boolean isNews(ClusterState state, Task task) {
+    private static boolean needsPass(ClusterState state, Task task) {
         return task.getDesiredState() == TaskState.TASK_REMOVE
                 || (SlotTasks.alive(task)
                         && state.service(task.getServiceId())

@@ -44,7 +44,7 @@ class ScaleDownTest {
     }
 
     private static List<Long> kept(int replicas, SlotTasks... slots) {
-        return ScaleDown.byWorth(List.of(slots)).subList(0, replicas).stream()
+        return ScaleDown.byPriority(List.of(slots)).subList(0, replicas).stream()
                 .map(slot -> slot.slot().number())
                 .toList();
     }
