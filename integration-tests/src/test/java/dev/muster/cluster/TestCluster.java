@@ -165,6 +165,11 @@ public final class TestCluster implements AutoCloseable {
     /** Ends a host's daemon and starts it with further options. */
     public void restart(int host, String options) {
         host("stop", host);
+        start(host, options);
+    }
+
+    /** Starts a host's daemon with further options. */
+    public void start(int host, String options) {
         List<String> start = new ArrayList<>(List.of("env", "MUSTERD_OPTIONS=" + options));
         start.addAll(line("start", "" + host));
         Run.command(COMMAND, start).ok();

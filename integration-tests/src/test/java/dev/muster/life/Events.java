@@ -366,7 +366,7 @@ final class Events {
             touchAll();
         }
         life.host(how, host);
-        life.host("start", host);
+        life.startDaemon(host);
         awaitLeader();
     }
 

@@ -45,6 +45,7 @@ final class Life {
     private final List<String> journal = new ArrayList<>();
     private final Map<Integer, Integer> checkedLogLines = new HashMap<>();
     private final Probe outside;
+    private int daemonStarts;
 
     Life(TestCluster cluster, LongSupplier nanos, Consumer<String> progress) {
         this.cluster = cluster;
@@ -105,6 +106,13 @@ final class Life {
         cluster.host(verb, host);
     }
 
+    /** Every second start is without the BPF shortcuts, so hosts differ, and each changes while its containers run. */
+    void startDaemon(int host) {
+        String options = ++daemonStarts % 2 == 0 ? "" : "--no-bpf-shortcuts";
+        note("    cluster.sh start " + host + " " + options);
+        cluster.start(host, options);
+    }
+
     Census census() {
         return Census.take(cluster);
     }
@@ -157,6 +165,7 @@ final class Life {
         statements.checkTasks(reported, tasks);
         new NetworkPromises(cluster, model, census).check(outside);
         statements.checkLists(reported);
+        statements.checkNodeCalls();
         statements.checkHeadline();
         assertThat(census()).as("the containers after the checks").isEqualTo(census);
         return census;

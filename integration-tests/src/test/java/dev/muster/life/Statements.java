@@ -77,6 +77,17 @@ record Statements(TestCluster cluster, Model model, Census census) {
         return host == model.off ? "Down Unreachable" : "Ready Reachable";
     }
 
+    /** A manager reaches a container of each host: with a command, and with a relayed request. */
+    void checkNodeCalls() {
+        for (Container container : census.of(Service.EDGE)) {
+            String calls = "docker exec $id printenv SERVICE && docker inspect -f '{{.State.Running}}' $id";
+            assertThat(cluster.type(model.manager(), "id=" + container.id() + "; " + calls)
+                            .lines())
+                    .as("%s, through a manager", container)
+                    .containsExactly("edge", "true");
+        }
+    }
+
     void checkHeadline() {
         String page = cluster.type(model.manager(), OVERVIEW).ok();
         var headline = assertThat(HEADLINE.matcher(page)
