@@ -20,9 +20,10 @@ need_daemon() {
 
 daemon_pidfile() { printf '%s/hosts/node-%d/musterd.pid\n' "$dir" "$1"; }
 
-daemon_answers() {
-    curl -sf -m 5 -o /dev/null --unix-socket "$dir/node-$1/docker.sock" http://localhost/_ping
-}
+# docker_api I PATH: what node I answers. Much cheaper than a start of the command.
+docker_api() { curl -sf -m 20 --unix-socket "$dir/node-$1/docker.sock" "http://localhost$2"; }
+
+daemon_answers() { docker_api "$1" /_ping >/dev/null; }
 
 daemon_spawn() {
     local i=$1 more=()
@@ -47,7 +48,7 @@ muster_on() {
     MUSTER_HOST="unix://$dir/node-$i/muster.sock" DOCKER_CONFIG="$dir/client" timeout 120 "$muster" "$@"
 }
 
-in_swarm() { [ "$(muster_on "$1" info --format '{{.Swarm.LocalNodeState}}')" = active ]; }
+in_swarm() { [[ $(docker_api "$1" /info) == *'"LocalNodeState":"active"'* ]]; }
 
 join_swarm() {
     local i=$1 role=$2 token
@@ -59,7 +60,7 @@ join_swarm() {
 }
 
 nodes_are_ready() {
-    [ "$(muster_on 1 node ls --format '{{.Status}}' | grep -c '^Ready$')" -ge "$((managers + workers))" ]
+    [ "$(docker_api 1 /nodes | grep -o '"State":"ready"' | wc -l)" -ge "$((managers + workers))" ]
 }
 
 form_swarm() {

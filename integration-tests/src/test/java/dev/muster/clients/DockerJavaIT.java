@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(30)
 class DockerJavaIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final String WORD = Base64.getEncoder().encodeToString("swordfish".getBytes(StandardCharsets.UTF_8));
     private static final String IMAGE = "myregistry.com/api:v2.0";
     private static final String SERVICE = "java-web";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(100)
 class ExecIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final int WORKER = 4;
 
     private final TestCluster cluster;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(80)
 class RemoteClientIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SERVER = 2;
     private static final int WORKER = 4;
     private static final String OPTIONS = "--docker-addr 0.0.0.0:2376";

@@ -17,17 +17,17 @@ final class ClusterRelay implements AutoCloseable {
     private static final String REMOVE = """
         set -e
         for kind in service config secret; do
-            ids=$(muster $kind ls -q)
-            [ -z "$ids" ] || muster $kind rm $ids
+            ids=$(docker $kind ls -q)
+            [ -z "$ids" ] || docker $kind rm $ids
         done
-        for node in $(muster node ls --format '{{.Status}} {{.ID}}' | sed -n 's/^Down //p'); do muster node rm $node; done
+        for node in $(docker node ls --format '{{.Status}} {{.ID}}' | sed -n 's/^Down //p'); do docker node rm $node; done
         muster swarm update --dispatcher-heartbeat 5s --max-snapshots 0 --snapshot-interval 10000
         """;
 
     /** Tasks keep using their networks for a moment after their service is removed. */
     private static final String REMOVE_NETWORKS = """
-        networks=$(muster network ls --filter driver=overlay --format '{{.Name}}' | grep -vx ingress) || exit 0
-        muster network rm $networks
+        networks=$(docker network ls --filter driver=overlay --format '{{.Name}}' | grep -vx ingress) || exit 0
+        docker network rm $networks
         """;
 
     private @Nullable Waiting waiting;

@@ -26,7 +26,7 @@ public final class ConfigWriter implements AutoCloseable {
         return new ConfigWriter(
                 cluster.typeInBackground(
                         host,
-                        "i=0; while [ ! -e " + enough + " ]; do i=$((i+1)); echo x | muster config create " + prefix
+                        "i=0; while [ ! -e " + enough + " ]; do i=$((i+1)); echo x | docker config create " + prefix
                                 + "$i - >/dev/null 2>&1 && echo " + prefix + "$i; sleep 0.4; done; true"),
                 enough);
     }

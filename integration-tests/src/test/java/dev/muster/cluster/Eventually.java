@@ -9,7 +9,10 @@ public final class Eventually {
     /** Begins the message of a failure for which {@code deploy/test.sh} runs a class again. */
     static final String TIME_LIMIT = "time limit: ";
 
-    private static final Duration STEP = Duration.ofMillis(250);
+    /** The pauses grow: most conditions hold soon, and frequent checks of the others would take the daemons' processors. */
+    private static final Duration STEP = Duration.ofMillis(100);
+
+    private static final int MAX_STEPS = 7;
 
     /** Assertions that may fail for a while. */
     @FunctionalInterface
@@ -24,12 +27,12 @@ public final class Eventually {
      * that the assertions take themselves comes on top.
      */
     public static void within(Duration bound, Assertions assertions) {
-        var attempts = new AtomicLong(bound.dividedBy(STEP));
+        var attempts = new AtomicLong(bound.dividedBy(STEP.multipliedBy(MAX_STEPS)) + MAX_STEPS);
         try {
             Awaitility.await()
                     .forever()
                     .pollDelay(Duration.ZERO)
-                    .pollInterval(STEP)
+                    .pollInterval((count, _) -> STEP.multipliedBy(Math.min(count, MAX_STEPS)))
                     .pollInSameThread()
                     .dontCatchUncaughtExceptions()
                     .ignoreExceptionsMatching((Throwable _) -> attempts.decrementAndGet() > 0)

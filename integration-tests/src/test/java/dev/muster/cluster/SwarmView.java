@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Queries a host's daemon about the swarm, and the host about its processes. Nothing is cached. */
+/**
+ * Queries a host's daemon about the swarm, and the host about its processes. Nothing is cached. Tests poll these, so they
+ * use Docker's client, which needs a tenth of the processor time of a JVM.
+ */
 public record SwarmView(TestCluster cluster) {
     /** HOSTNAME STATUS MANAGER-STATUS of every node, as a manager sees them. */
     public List<String> nodes(int asked) {
-        return cluster.type(asked, "muster node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'")
+        return cluster.type(asked, "docker node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'")
                 .lines();
     }
 
@@ -45,9 +48,15 @@ public record SwarmView(TestCluster cluster) {
                         .anyMatch(line -> line.matches("node-" + host + " Ready (Reachable|Leader)")));
     }
 
+    /** A field below {@code .Swarm} of what a host's daemon says of itself. */
+    public String info(int host, String field) {
+        return cluster.type(host, "docker info --format '{{.Swarm." + field + "}}'")
+                .ok();
+    }
+
     public Set<String> configs(int asked) {
         return new TreeSet<>(
-                cluster.type(asked, "muster config ls --format '{{.Name}}'").lines());
+                cluster.type(asked, "docker config ls --format '{{.Name}}'").lines());
     }
 
     /** The processes on a host that {@code pgrep} finds: which ones, and since when. */

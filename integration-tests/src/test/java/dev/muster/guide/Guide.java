@@ -144,7 +144,7 @@ final class Guide implements AutoCloseable {
             tasks.clear();
             tasks.addAll(running(service));
             assertThat(tasks)
-                    .as("running tasks of %s; %s", service, type("muster service ps --no-trunc " + service))
+                    .as(() -> "running tasks of " + service + "; " + type("docker service ps --no-trunc " + service))
                     .hasSize(replicas);
         });
         return tasks;

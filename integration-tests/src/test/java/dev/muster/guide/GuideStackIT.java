@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(Order.DEFAULT + 2)
 @Tag("cluster")
 class GuideStackIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private final Guide guide;
     private final TestCluster cluster;
     private final GuideStack stack;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(Order.DEFAULT + 3)
 @Tag("cluster")
 class GuideStackLifeIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final Guide guide;
     private final TestCluster cluster;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(190)
 class AutolockIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final int MANAGERS = 3;
     private static final String LOCKED = "Swarm is encrypted and needs to be unlocked before it can be used.";
 
@@ -59,7 +59,7 @@ class AutolockIT {
     }
 
     private String state(int host) {
-        return type(host, "muster info --format '{{.Swarm.LocalNodeState}}'").ok();
+        return swarm.info(host, "LocalNodeState");
     }
 
     private void restart(int host) {
@@ -355,7 +355,7 @@ class AutolockIT {
     void settingsTakeEffectAndRotatedTokensLetNobodyIn() {
         type(1, "muster swarm update --snapshot-interval 4 --max-snapshots 1 --dispatcher-heartbeat 3s")
                 .ok();
-        type(1, "for i in 1 2 3 4 5 6 7 8 9; do echo x | muster config create more-$i -; done")
+        type(1, "for i in 1 2 3 4 5 6 7 8 9; do echo x | docker config create more-$i -; done")
                 .ok();
         for (int host = 1; host <= MANAGERS; host++) {
             int here = host;

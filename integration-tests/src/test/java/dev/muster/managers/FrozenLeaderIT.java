@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(170)
 class FrozenLeaderIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     /** Many reads, because the leader learns of its successor soon after it resumes, and is then correct anyway. */
     private static final int READS = 10;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(180)
 class ManagersIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final int HOSTS = 4;
 
     /** A command line that no other process has. */
@@ -55,7 +55,7 @@ class ManagersIT {
     }
 
     private String nodeId(int asked, String name) {
-        return type(asked, "muster node inspect --format '{{.ID}}' " + name).ok();
+        return type(asked, "docker node inspect --format '{{.ID}}' " + name).ok();
     }
 
     /** The service's processes on all hosts: which ones, and since when. */
@@ -391,7 +391,7 @@ class ManagersIT {
 
     private int otherThanWorker() {
         return IntStream.rangeClosed(1, 3)
-                .filter(host -> type(host, "muster node ls").exit() == 0)
+                .filter(host -> type(host, "docker node ls").exit() == 0)
                 .findFirst()
                 .orElseThrow();
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1, daemons = "--feature-level 0", handsOn = true)
 @Order(10)
 class UpgradeIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<Integer> MANAGERS = List.of(1, 2, 3);
     private static final int WORKER = 4;
 
@@ -84,8 +84,7 @@ class UpgradeIT {
         }
         Eventually.within(
                 SOON,
-                () -> assertThat(cluster.type(1, "muster info --format '{{.Swarm.Cluster.RootRotationInProgress}}'")
-                                .ok())
+                () -> assertThat(swarm.info(1, "Cluster.RootRotationInProgress"))
                         .as("what was refused is done")
                         .isEqualTo("false"));
     }

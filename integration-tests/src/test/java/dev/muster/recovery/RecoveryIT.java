@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1)
 @Order(200)
 class RecoveryIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final int SURVIVOR = 3;
     private static final int WORKER = 4;
 

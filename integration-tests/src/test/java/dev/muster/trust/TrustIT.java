@@ -89,7 +89,7 @@ class TrustIT {
                 .isEqualTo(cluster.type(1, "cat " + root).ok().strip());
         Eventually.within(
                 SOON,
-                () -> assertThat(cluster.type(1, "muster node ls --format '{{.Status}} {{.ManagerStatus}}'")
+                () -> assertThat(cluster.type(1, "docker node ls --format '{{.Status}} {{.ManagerStatus}}'")
                                 .lines())
                         .containsExactlyInAnyOrder("Ready Leader", "Ready Reachable", "Ready Reachable"));
         join(cluster, 4, token(cluster, 2, "worker"));
@@ -115,7 +115,7 @@ class TrustIT {
                 .ok();
         Eventually.within(
                 SOON,
-                () -> assertThat(cluster.type(1, "muster service ps --format '{{.CurrentState}}' counter")
+                () -> assertThat(cluster.type(1, "docker service ps --format '{{.CurrentState}}' counter")
                                 .out())
                         .contains("Running"));
         try (var followed = cluster.typeInBackground(2, "muster service logs --raw -f counter")) {
@@ -163,9 +163,7 @@ class TrustIT {
     }
 
     private static String rotating(TestCluster cluster, int host) {
-        return cluster.type(host, "muster info --format '{{.Swarm.Cluster.RootRotationInProgress}}'")
-                .out()
-                .strip();
+        return new SwarmView(cluster).info(host, "Cluster.RootRotationInProgress");
     }
 
     private static void rotatesUnderLoad(TestCluster cluster) {
@@ -221,7 +219,7 @@ class TrustIT {
                                 .strip())
                         .isEqualTo(root);
             }
-            assertThat(cluster.type(asked, "muster node ls --format '{{.Status}}'")
+            assertThat(cluster.type(asked, "docker node ls --format '{{.Status}}'")
                             .lines())
                     .containsExactly("Ready", "Ready", "Ready", "Ready");
         });

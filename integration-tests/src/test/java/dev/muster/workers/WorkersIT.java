@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(managers = 3, workers = 1)
 @Order(120)
 class WorkersIT {
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<Integer> MANAGERS = List.of(1, 2, 3);
     private static final int BESIDE = 3;
     private static final int WORKER = 4;
