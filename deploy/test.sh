@@ -10,16 +10,16 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 tree=$(cd "$deploy/.." && pwd)
 # shellcheck disable=SC2034 # used by the sourced scripts
 results=$deploy/target/test-results
-for part in say jdk cgroups build test/{tally,jobs,junit,lint,hosts,package}; do
+for part in say jdk cgroups build test/{tally,jobs,junit,lint,hosts,package,daemon-cache}; do
     # shellcheck source=/dev/null
     . "$deploy/lib/$part.sh"
 done
 
-all='' clusters=yes
+all='' with_clusters=yes
 for argument in "$@"; do
     case $argument in
     --all) all=yes ;;
-    --no-cluster) clusters='' ;;
+    --no-cluster) with_clusters='' ;;
     *) die "unknown argument '$argument'; usage: test.sh [--all] [--no-cluster]" ;;
     esac
 done
@@ -71,20 +71,23 @@ test_other_runtimes() {
     with_runtimes sid RuncRealTest
 }
 
+# clusters NAME PATTERN
+clusters() { with_cached_daemons junit "$1" integration-tests "$on_cluster" "$2"; }
+
 # The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
 of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|Ssh).*'
 of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*|(keys|recovery)[.].*'
 of_packages='(guide|dashboard|trust|faults|life)[.].*'
-cluster_clients() { junit clients integration-tests "$on_cluster" "$of_clients"; }
-cluster_managers() { junit managers integration-tests "$on_cluster" "$of_managers"; }
-cluster_guide() { junit guide integration-tests "$on_cluster" 'guide[.].*'; }
-cluster_dashboard() { junit browser integration-tests "$on_cluster" 'dashboard[.].*'; }
-cluster_trust() { junit trust integration-tests "$on_cluster" 'trust[.].*'; }
-cluster_faults() { junit faults integration-tests "$on_cluster" 'faults[.].*'; }
+cluster_clients() { clusters clients "$of_clients"; }
+cluster_managers() { clusters managers "$of_managers"; }
+cluster_guide() { clusters guide 'guide[.].*'; }
+cluster_dashboard() { clusters browser 'dashboard[.].*'; }
+cluster_trust() { clusters trust 'trust[.].*'; }
+cluster_faults() { clusters faults 'faults[.].*'; }
 cluster_life() { junit life integration-tests "$on_cluster" 'life[.].*'; }
 cluster_others() {
     local module
-    junit others integration-tests "$on_cluster" "(?!($of_clients|$of_managers|$of_packages)$).*"
+    clusters others "(?!($of_clients|$of_managers|$of_packages)$).*"
     for module in $(modules | grep -vx integration-tests); do
         if grep -rqF '@Tag("cluster")' "$tree/$module/src/test"; then junit "clusters-${module//\//-}" "$module" "$on_cluster" '.*'; fi
     done
@@ -100,10 +103,10 @@ need_root
 "$deploy/host-setup.sh" --tests
 find_jdk
 start_tally
-side_by_side build_and_verify "$linters ${clusters:+build_images test_hosts}"
+side_by_side build_and_verify "$linters ${with_clusters:+build_images test_hosts}"
 if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
-elif [ -n "$clusters" ]; then
+elif [ -n "$with_clusters" ]; then
     # A node that misses its heartbeats on a busy machine rightly loses its tasks. So only one job runs beside the cluster's
     # life, and it uses one processor.
     side_by_side "cluster_life $computing" "$computing"
