@@ -36,7 +36,6 @@ import java.util.random.RandomGenerator;
 public final class DockerContainers {
     private static final System.Logger LOG = System.getLogger(DockerContainers.class.getName());
     private static final int ID_SEGMENT = 2;
-    private static final int SHORT_ID = 12;
 
     private final Containers containers;
     private final Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec;
@@ -112,23 +111,11 @@ public final class DockerContainers {
 
     private void forward(DockerRequest request, Route route) throws IOException {
         var location = locate(request.id());
-        if (route.pattern().endsWith("/json") && isTaskId(request.id(), location.task())) {
-            // `inspect` asks for a container first, and for a task only after a 404.
-            throw new HttpFailure(
-                    404,
-                    "No such container: " + request.id() + " is a task. Its container is "
-                            + TaskNames.shortId(location.containerId()));
-        }
         var segments = request.exchange().path().split("/", -1);
         segments[ID_SEGMENT] = location.containerId();
         var action =
                 Optional.of(route.rule().action()).filter(_ -> route.rule().recorded() == Recorded.CONTAINER_ACTION);
         location.serve(request.exchange(), String.join("/", segments), action);
-    }
-
-    /** A shorter prefix than lists show may be meant as the name of a service. */
-    private static boolean isTaskId(String reference, Task task) {
-        return reference.length() >= SHORT_ID && task.getId().startsWith(reference);
     }
 
     /** A full name or id is looked up on this node first, which works even if no other node answers. */

@@ -10,12 +10,9 @@ import dev.muster.api.RestartPolicy;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TmpfsOptions;
-import dev.muster.docker.request.VersionNegotiation;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpServer;
-import dev.muster.http.Router;
-import dev.muster.manager.gate.Gate;
 import dev.muster.rpc.UserRole;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.task.AssignedTask;
@@ -28,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -170,46 +166,6 @@ class ContainerApiTest {
         }
         assertThat(client.get("/containers/nobody/json"))
                 .isEqualTo(new Client.Answer(404, "{\"message\":\"No such container: nobody\"}"));
-    }
-
-    @Test
-    void theIdOfATaskIsNotInspectedAsItsContainerSoThatClientsAskForTheTask() {
-        var containers = new Containers(lab.services, () -> controllers, Optional.empty());
-        var router = new Router(new Gate(_ -> HttpCaller.ROOT));
-        new DockerContainers(
-                        containers,
-                        _ -> {
-                            throw new UnsupportedOperationException();
-                        },
-                        new ContainerApi(containers, directory),
-                        Optional::empty,
-                        () -> "",
-                        new Random(1))
-                .addTo(router);
-        var daemon = new Client(directory.resolve("daemon"));
-        try (var http = new HttpServer(new VersionNegotiation(router, "0.1"))) {
-            http.listen(daemon.socket());
-
-            assertThat(daemon.get("/containers/" + TaskLab.id(1) + "/json"))
-                    .isEqualTo(new Client.Answer(
-                            404,
-                            "{\"message\":\"No such container: " + TaskLab.id(1) + " is a task. Its container is "
-                                    + FIRST.substring(0, 12) + "\"}"));
-            for (var reference : new String[] {FIRST, FIRST.substring(0, 12), NAME, "web.1"}) {
-                assertThat(daemon.get("/containers/" + reference + "/json").body())
-                        .as(reference)
-                        .contains("\"Id\":\"" + FIRST);
-            }
-            assertThat(daemon.post("/containers/" + TaskLab.id(1) + "/exec", "{\"Cmd\":[\"ls\"]}")
-                            .status())
-                    .isEqualTo(201);
-            assertThat(daemon.post("/containers/" + TaskLab.id(1) + "/stop?t=0", "")
-                            .status())
-                    .isEqualTo(204);
-            assertThat(daemon.post("/containers/" + FIRST + "/exec", "{\"Cmd\":[\"ls\"]}")
-                            .status())
-                    .isEqualTo(409);
-        }
     }
 
     @Test
