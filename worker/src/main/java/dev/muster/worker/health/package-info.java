@@ -4,8 +4,8 @@
  * {@link dev.muster.worker.health.HealthCheck} the settings with their defaults,
  * {@link dev.muster.worker.health.HealthMonitor} runs the checks of all containers on one timer.
  *
- * <p>May depend on {@code dev.muster.api.container}, and {@code runtime}'s records for running a command. Start reading
- * at {@code HealthState}.
+ * <p>May depend on {@code dev.muster.api.container}, {@code lock}, and {@code runtime}'s records for running a command.
+ * Start reading at {@code HealthState}.
  */
 @NullMarked
 package dev.muster.worker.health;

@@ -5,8 +5,8 @@
  * {@code Forwarder} sends them to a log server.
  *
  * <p>Why: a container must neither stall nor lose a line while the daemon is down, and its disk use must stay bounded.
- * May depend on {@code dev.muster.api}, {@code dev.muster.api.log}, {@code script}, {@code ship}, Micrometer and
- * Jackson. Start reading at {@code ContainerLogs}, then {@code LogSpool}.
+ * May depend on {@code dev.muster.api}, {@code dev.muster.api.log}, {@code lock}, {@code script}, {@code ship},
+ * Micrometer and Jackson. Start reading at {@code ContainerLogs}, then {@code LogSpool}.
  */
 @NullMarked
 package dev.muster.worker.log;
