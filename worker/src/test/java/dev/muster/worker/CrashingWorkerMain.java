@@ -9,6 +9,7 @@ import dev.muster.worker.agent.AgentConfig;
 import dev.muster.worker.agent.ClusterListener;
 import dev.muster.worker.agent.ManagerLinks;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import java.nio.file.Path;
@@ -27,17 +28,19 @@ public final class CrashingWorkerMain {
                 RealHost.sources(),
                 new SimpleMeterRegistry(),
                 _ -> exchange -> exchange.respond(404));
+        connect(worker, home, args[3], new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory()));
+        new CountDownLatch(1).await();
+    }
+
+    static void connect(WorkerNode worker, Path home, String manager, EventLoopGroup loops) {
         var identity = new IdentityDirectory(home).load().orElseThrow();
         if (identity.role() != NodeRole.ROLE_WORKER) {
             throw new IllegalStateException("not a worker: " + identity);
         }
         worker.connect(
-                new ManagerLinks(
-                        new TlsContexts(identity, InstantSource.system()),
-                        new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory())),
-                new AgentConfig(List.of(args[3]), ""),
+                new ManagerLinks(new TlsContexts(identity, InstantSource.system()), loops),
+                new AgentConfig(List.of(manager), ""),
                 new Silent());
-        new CountDownLatch(1).await();
     }
 
     /** Hears nothing. */

@@ -15,14 +15,16 @@ import dev.muster.pki.IdentityDirectory;
 import dev.muster.worker.agent.FakeManager;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.task.TaskLab;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +44,11 @@ class WorkerCrashRealTest {
     private DemoStack demo;
     private FakeManager manager;
     private Process worker;
+
+    /** The last worker is not killed, so it needs no process of its own. */
+    private WorkerNode last;
+
+    private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     private long number;
 
     @BeforeEach
@@ -60,12 +67,15 @@ class WorkerCrashRealTest {
         if (host != null) {
             kill();
             manager.close();
-            var last = host.startWorker();
+            if (last == null) {
+                last = host.startWorker();
+            }
             last.leave();
             last.close();
             last.clearHost();
             host.close();
         }
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
     private void launch() throws IOException {
@@ -100,11 +110,20 @@ class WorkerCrashRealTest {
         }
     }
 
-    private void restart() throws IOException {
+    private interface Start {
+        void run() throws IOException;
+    }
+
+    private void startInThisProcess() throws IOException {
+        last = host.startWorker();
+        CrashingWorkerMain.connect(last, host.home(), manager.address(), loops);
+    }
+
+    private void restart(Start start) throws IOException {
         kill();
         int before = manager.sessions.size();
         manager.forgetStreams();
-        launch();
+        start.run();
         await("session", () -> manager.sessions.size() > before && manager.hasAssignments());
     }
 
@@ -117,11 +136,11 @@ class WorkerCrashRealTest {
     }
 
     /** With each new session the manager sends everything again. */
-    private void crashRepeatedly(List<AssignmentChange> everything) throws IOException {
+    private void crashRepeatedly(List<AssignmentChange> everything, Start afterwards) throws IOException {
         assign(everything);
-        for (int i = 0; i < CRASHES; i++) {
+        for (int i = 1; i <= CRASHES; i++) {
             LockSupport.parkNanos(Duration.ofMillis(50 + random.nextInt(1500)).toNanos());
-            restart();
+            restart(i < CRASHES ? this::launch : afterwards);
             assign(everything);
         }
     }
@@ -160,14 +179,14 @@ class WorkerCrashRealTest {
     @Test
     void startsStopsAndRemovesEverythingInSpiteOfCrashes() throws Exception {
         System.out.println("moments of the crashes from seed " + seed);
-        restart();
-        crashRepeatedly(stack(TASK_RUNNING));
+        restart(this::launch);
+        crashRepeatedly(stack(TASK_RUNNING), this::launch);
         await("all running, not " + reported(), () -> reported().equals(all(TASK_RUNNING)));
 
-        crashRepeatedly(stack(TASK_SHUTDOWN));
+        crashRepeatedly(stack(TASK_SHUTDOWN), this::launch);
         await("all shut down, not " + reported(), () -> reported().equals(all(TASK_SHUTDOWN)));
 
-        crashRepeatedly(new ArrayList<>());
+        crashRepeatedly(List.of(), this::startInThisProcess);
         await("nothing left", this::nothingLeft);
     }
 

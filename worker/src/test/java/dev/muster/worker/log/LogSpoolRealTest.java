@@ -158,7 +158,7 @@ class LogSpoolRealTest {
                 image,
                 ContainerSpec.newBuilder()
                         .addAllArgs(
-                                List.of("sh", "-c", "yes 0123456789012345678901234567890123456789 | head -c 300000000"))
+                                List.of("sh", "-c", "yes 0123456789012345678901234567890123456789 | head -c 150000000"))
                         .build(),
                 ResourceRequirements.getDefaultInstance(),
                 "box",

@@ -48,7 +48,7 @@ public interface ContainerRuntimeContract {
 
     @AfterEach
     default void removeAll() {
-        runtime().list().forEach(each -> runtime().delete(each.id()));
+        runtime().list().parallelStream().forEach(each -> runtime().delete(each.id()));
     }
 
     @Test
