@@ -52,7 +52,11 @@ public final class KeyOrder {
                         key,
                         new Value.Field(
                                 field.key(), arrange(field.value(), shape.flatMap(holder -> below(holder, key))))));
-        return new Value.Mapping(mapping.at(), fields);
+        // No copy of what is in order already: port ranges can expand to 200,000 small mappings.
+        boolean flat = fields.values().stream().allMatch(field -> field.value() instanceof Value.Scalar);
+        boolean ordered =
+                List.copyOf(fields.keySet()).equals(List.copyOf(mapping.fields().keySet()));
+        return flat && ordered ? mapping : new Value.Mapping(mapping.at(), fields);
     }
 
     /** Known keys first, then the others, extensions last. */
