@@ -1,6 +1,6 @@
-@import dev.muster.manager.dashboard.view.ServiceView
+@import dev.muster.manager.dashboard.view.Facts
 @import java.util.List
-@param List<ServiceView.Fact> facts
+@param List<Facts.Fact> facts
 <dl class="diff">
   @for(var fact : facts)
     <dt>${fact.name()}</dt>

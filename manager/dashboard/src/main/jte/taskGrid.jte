@@ -50,9 +50,9 @@
     @endfor
   </tbody>
   <tfoot>
-    @template.usageRow(name = "CPU", total = grid.total().get(0), grid = grid, meter = node -> node.use().cpu())
-    @template.usageRow(name = "Memory", total = grid.total().get(1), grid = grid, meter = node -> node.use().memory())
-    @template.usageRow(name = "Disk", total = grid.total().get(2), grid = grid, meter = node -> node.use().disk())
+    @template.usageRow(name = "CPU", grid = grid, meter = use -> use.cpu())
+    @template.usageRow(name = "Memory", grid = grid, meter = use -> use.memory())
+    @template.usageRow(name = "Disk", grid = grid, meter = use -> use.disk())
   </tfoot>
 </table>
 @if(grid.more() > 0)

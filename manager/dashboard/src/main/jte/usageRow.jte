@@ -2,14 +2,14 @@
 @import dev.muster.manager.dashboard.view.TaskGrid
 @import java.util.function.Function
 @param String name
-@param String total
 @param TaskGrid grid
-@param Function<TaskGrid.Column, Meter> meter
+@param Function<Meter.Host, Meter> meter
+!{var total = meter.apply(grid.total());}
 <tr>
   <th scope="row">${name}</th>
-  <td class="num">@if(!total.isEmpty())${total}<span class="u"> %</span>@endif</td>
+  <td class="num">@if(total.known())${total.used()}<span class="u"> %</span>@endif</td>
   @for(var node : grid.columns())
-    <td>@if(node.gone().isEmpty())@template.meter(meter = meter.apply(node))@endif</td>
+    <td>@if(node.gone().isEmpty())@template.meter(meter = meter.apply(node.use()))@endif</td>
   @endfor
   <td></td>
 </tr>

@@ -27,14 +27,8 @@ import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.TreeMap;
 
 /** Actions on the cluster itself. One request. */
-final class ClusterActions {
+record ClusterActions(Calls calls) {
     private static final String REPLACE = "replace the root";
-
-    private final Calls calls;
-
-    ClusterActions(Calls calls) {
-        this.calls = calls;
-    }
 
     static void addTo(Actions actions) {
         actions.of(ClusterActions::new, "")

@@ -16,7 +16,6 @@ import dev.muster.stack.StackTexts;
 import dev.muster.stack.load.StackLoader;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import java.util.Optional;
  * Deploys a typed or pasted stack file, after a preview of its changes. It reads no files of this host: a stack file
  * that refers to other files needs {@code muster stack deploy}, which runs where the files are. Any thread.
  */
-final class Deployment {
+record Deployment(Calls calls) {
     private static final String FILE = "file";
     private static final String VARIABLE = "variable.";
     private static final String UNSET = "unset.";
@@ -34,12 +33,6 @@ final class Deployment {
     private static final String PROFILES = "COMPOSE_PROFILES";
 
     private static final int MAX_FILES = 20;
-
-    private final Calls calls;
-
-    Deployment(Calls calls) {
-        this.calls = calls;
-    }
 
     /** The changes that a deployment would make, or the errors in the file. */
     PlanView preview(Form form) {
@@ -134,26 +127,13 @@ final class Deployment {
 
     /** Variables that have their own form fields. An empty field sets nothing, so the file's default applies. */
     private static Map<String, String> variables(Form form) {
-        Map<String, String> variables = form.has("variables") ? variables(form.text("variables")) : new HashMap<>();
+        Map<String, String> variables =
+                Form.variables(form.has("variables") ? form.text("variables") : "", "Variables");
         form.fields().forEach((field, value) -> {
             if (field.startsWith(VARIABLE) && !value.isEmpty()) {
                 variables.put(field.substring(VARIABLE.length()), value);
             }
         });
-        return variables;
-    }
-
-    /** One variable per line: {@code NAME=VALUE}. */
-    private static Map<String, String> variables(String lines) {
-        Map<String, String> variables = new HashMap<>();
-        for (String line : lines.split("\\R", -1)) {
-            int equals = line.indexOf('=');
-            if (equals > 0) {
-                variables.put(line.substring(0, equals).strip(), line.substring(equals + 1));
-            } else if (!line.isBlank()) {
-                throw new HttpFailure(400, "Variables are lines of NAME=VALUE, not: " + line);
-            }
-        }
         return variables;
     }
 }

@@ -12,6 +12,7 @@ import dev.muster.manager.state.ClusterStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -69,11 +70,7 @@ public final class FailureWatch implements AutoCloseable {
         }
 
         int count() {
-            int sum = 0;
-            for (int number : minutes) {
-                sum += number;
-            }
-            return sum;
+            return Arrays.stream(minutes).sum();
         }
     }
 

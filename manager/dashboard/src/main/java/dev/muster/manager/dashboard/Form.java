@@ -8,6 +8,7 @@ import dev.muster.http.HttpFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -66,6 +67,24 @@ record Form(Map<String, String> fields) {
         } catch (IllegalArgumentException e) {
             throw new HttpFailure(400, file + " is not valid base64: " + e.getMessage());
         }
+    }
+
+    /**
+     * The lines {@code NAME=VALUE} of a text.
+     *
+     * @param what the subject of the error message
+     */
+    static Map<String, String> variables(String lines, String what) {
+        Map<String, String> variables = new HashMap<>();
+        for (String line : lines.split("\\R", -1)) {
+            int equals = line.indexOf('=');
+            if (equals > 0) {
+                variables.put(line.substring(0, equals).strip(), line.substring(equals + 1));
+            } else if (!line.isBlank()) {
+                throw new HttpFailure(400, what + " are lines of NAME=VALUE, not: " + line);
+            }
+        }
+        return variables;
     }
 
     /** Refuses unless the user has typed the name of the object to be removed. */

@@ -1,10 +1,8 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.ControlCalls;
-import dev.muster.api.GetServiceRequest;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Service;
-import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
@@ -13,19 +11,14 @@ import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Rule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Actions on several selected services. Each service is handled separately, and the response names those that were
  * refused. Any thread.
  */
-final class MarkedServices {
+record MarkedServices(Calls calls) {
     private static final int MAX = 200;
-
-    private final Calls calls;
-
-    MarkedServices(Calls calls) {
-        this.calls = calls;
-    }
 
     static void addTo(Actions actions) {
         actions.of(MarkedServices::new, "services")
@@ -57,46 +50,33 @@ final class MarkedServices {
         }
     }
 
-    /** Applies the action to one service, and returns the service's name. */
-    @FunctionalInterface
-    private interface Action {
-        String to(Marked service);
-    }
-
     private Done restart(Form form) {
-        return each(form, " being restarted.", marked -> {
-            Service service = service(marked);
-            ServiceSpec.Builder spec = service.getSpec().toBuilder();
-            spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
-            calls.call(
-                    ControlCalls.updateService(),
-                    UpdateServiceRequest.newBuilder()
-                            .setId(marked.id())
-                            .setVersion(marked.version())
-                            .setSpec(spec)
-                            .build());
-            return name(service);
+        return each(form, " being restarted.", (marked, service) -> {
+            var request = UpdateServiceRequest.newBuilder()
+                    .setId(marked.id())
+                    .setVersion(marked.version())
+                    .setSpec(ServiceActions.restarted(service));
+            calls.call(ControlCalls.updateService(), request.build());
         });
     }
 
     private Done remove(Form form) {
         int marked = Marked.of(form).size();
         form.confirms(marked + (marked == 1 ? " service" : " services"));
-        return each(form, " removed.", one -> {
-            Service service = service(one);
-            calls.call(
-                    ControlCalls.removeService(),
-                    RemoveServiceRequest.newBuilder().setId(one.id()).build());
-            return name(service);
+        return each(form, " removed.", (one, _) -> {
+            var request = RemoveServiceRequest.newBuilder().setId(one.id());
+            calls.call(ControlCalls.removeService(), request.build());
         });
     }
 
-    private Done each(Form form, String done, Action action) {
+    private Done each(Form form, String done, BiConsumer<Marked, Service> action) {
         List<String> names = new ArrayList<>();
         List<String> refused = new ArrayList<>();
         for (Marked marked : Marked.of(form)) {
             try {
-                names.add(action.to(marked));
+                Service service = new ServiceActions(calls).service(marked.id());
+                action.accept(marked, service);
+                names.add(ServiceActions.name(service));
             } catch (ControlFailure failure) {
                 refused.add(
                         failure.text().equals("update out of sequence")
@@ -109,16 +89,5 @@ final class MarkedServices {
             throw new HttpFailure(409, "Nothing was done." + problems);
         }
         return new Done(String.join(", ", names) + (names.size() == 1 ? " is" : " are") + done + problems);
-    }
-
-    private Service service(Marked marked) {
-        return calls.call(
-                        ControlCalls.getService(),
-                        GetServiceRequest.newBuilder().setId(marked.id()).build())
-                .getService();
-    }
-
-    private static String name(Service service) {
-        return service.getSpec().getAnnotations().getName();
     }
 }

@@ -11,16 +11,11 @@ import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.view.FormFields;
 import dev.muster.manager.gate.Calls;
-import java.util.Map;
 
 /** Actions on nodes. One request. */
-final class NodeActions {
-    private final Calls calls;
-
-    NodeActions(Calls calls) {
-        this.calls = calls;
-    }
+record NodeActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(NodeActions::new, "id")
@@ -54,17 +49,8 @@ final class NodeActions {
     }
 
     private static Done undoable(String said, Node node, String action, String field, String former) {
-        return new Done(
-                said,
-                "Undo",
-                "/do/" + action,
-                Map.of(
-                        "id",
-                        node.getId(),
-                        "version",
-                        Long.toString(node.getMeta().getVersion()),
-                        field,
-                        former));
+        var fields = FormFields.with(FormFields.of(node.getId(), node.getMeta()), field, former);
+        return new Done(said, "Undo", "/do/" + action, fields);
     }
 
     private Done availability(Form form) {

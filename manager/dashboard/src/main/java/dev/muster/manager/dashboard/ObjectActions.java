@@ -20,12 +20,7 @@ import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 
 /** Actions on networks and volumes. One request. */
-final class ObjectActions {
-    private final Calls calls;
-
-    ObjectActions(Calls calls) {
-        this.calls = calls;
-    }
+record ObjectActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(ObjectActions::new, "volume")

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Annotations;
+import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateConfigRequest;
@@ -10,6 +11,7 @@ import dev.muster.api.GetConfigRequest;
 import dev.muster.api.GetSecretRequest;
 import dev.muster.api.RemoveConfigRequest;
 import dev.muster.api.RemoveSecretRequest;
+import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.UpdateConfigRequest;
 import dev.muster.api.UpdateSecretRequest;
@@ -19,12 +21,7 @@ import dev.muster.rpc.Rule;
 import java.util.Collection;
 
 /** Actions on secrets and configs. One request. */
-final class PayloadActions {
-    private final Calls calls;
-
-    PayloadActions(Calls calls) {
-        this.calls = calls;
-    }
+record PayloadActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(PayloadActions::new, "id")
@@ -59,6 +56,11 @@ final class PayloadActions {
                                 + " new tasks."));
     }
 
+    private Secret secret(Form form) {
+        var request = GetSecretRequest.newBuilder().setId(form.text("id"));
+        return calls.call(ControlCalls.getSecret(), request.build()).getSecret();
+    }
+
     private Done createSecret(Form form) {
         var spec = SecretSpec.newBuilder().setAnnotations(named(form)).setData(data(form));
         var created = calls.call(
@@ -69,10 +71,7 @@ final class PayloadActions {
     }
 
     private Done replaceSecret(Form form) {
-        var secret = calls.call(
-                        ControlCalls.getSecret(),
-                        GetSecretRequest.newBuilder().setId(form.text("id")).build())
-                .getSecret();
+        Secret secret = secret(form);
         form.saw(secret.getMeta().getVersion() - 1);
         var answer = calls.call(
                 ControlCalls.updateSecret(),
@@ -88,10 +87,7 @@ final class PayloadActions {
     }
 
     private Done removeSecret(Form form) {
-        var secret = calls.call(
-                        ControlCalls.getSecret(),
-                        GetSecretRequest.newBuilder().setId(form.text("id")).build())
-                .getSecret();
+        Secret secret = secret(form);
         String name = secret.getSpec().getAnnotations().getName();
         form.confirms(name);
         form.saw(secret.getMeta().getVersion() - 1);
@@ -99,6 +95,11 @@ final class PayloadActions {
                 ControlCalls.removeSecret(),
                 RemoveSecretRequest.newBuilder().setId(secret.getId()).build());
         return new Done("The secret " + name + " is removed.");
+    }
+
+    private Config config(Form form) {
+        var request = GetConfigRequest.newBuilder().setId(form.text("id"));
+        return calls.call(ControlCalls.getConfig(), request.build()).getConfig();
     }
 
     private Done createConfig(Form form) {
@@ -111,10 +112,7 @@ final class PayloadActions {
     }
 
     private Done replaceConfig(Form form) {
-        var config = calls.call(
-                        ControlCalls.getConfig(),
-                        GetConfigRequest.newBuilder().setId(form.text("id")).build())
-                .getConfig();
+        Config config = config(form);
         form.saw(config.getMeta().getVersion() - 1);
         var answer = calls.call(
                 ControlCalls.updateConfig(),
@@ -130,10 +128,7 @@ final class PayloadActions {
     }
 
     private Done removeConfig(Form form) {
-        var config = calls.call(
-                        ControlCalls.getConfig(),
-                        GetConfigRequest.newBuilder().setId(form.text("id")).build())
-                .getConfig();
+        Config config = config(form);
         String name = config.getSpec().getAnnotations().getName();
         form.confirms(name);
         form.saw(config.getMeta().getVersion() - 1);

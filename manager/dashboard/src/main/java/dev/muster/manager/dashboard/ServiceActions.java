@@ -14,6 +14,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Part;
 import dev.muster.manager.dashboard.page.JtevalueGenerated;
+import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.UpdateView;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.ObjectType;
@@ -23,14 +24,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Actions on a service. One request. */
-final class ServiceActions {
+record ServiceActions(Calls calls) {
     private static final String STOP = "stop";
-
-    private final Calls calls;
-
-    ServiceActions(Calls calls) {
-        this.calls = calls;
-    }
 
     static void addTo(Actions actions) {
         actions.of(ServiceActions::new, "id")
@@ -45,29 +40,31 @@ final class ServiceActions {
     }
 
     private Service service(Form form) {
-        return calls.call(
-                        ControlCalls.getService(),
-                        GetServiceRequest.newBuilder().setId(form.text("id")).build())
-                .getService();
+        return service(form.text("id"));
+    }
+
+    Service service(String id) {
+        var request = GetServiceRequest.newBuilder().setId(id);
+        return calls.call(ControlCalls.getService(), request.build()).getService();
+    }
+
+    private Service update(Form form, UpdateServiceRequest.Builder request) {
+        request.setId(form.text("id")).setVersion(form.number("version"));
+        return calls.call(ControlCalls.updateService(), request.build()).getService();
     }
 
     private Service update(Form form, ServiceSpec spec) {
-        return update(form, spec, false);
+        return update(form, UpdateServiceRequest.newBuilder().setSpec(spec));
     }
 
-    private Service update(Form form, ServiceSpec spec, boolean resolveImage) {
-        return calls.call(
-                        ControlCalls.updateService(),
-                        UpdateServiceRequest.newBuilder()
-                                .setId(form.text("id"))
-                                .setVersion(form.number("version"))
-                                .setSpec(spec)
-                                .setResolveImage(resolveImage)
-                                .build())
-                .getService();
+    /** The spec that replaces the service's tasks and changes nothing else. */
+    static ServiceSpec restarted(Service service) {
+        ServiceSpec.Builder spec = service.getSpec().toBuilder();
+        spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
+        return spec.build();
     }
 
-    private static String name(Service service) {
+    static String name(Service service) {
         return service.getSpec().getAnnotations().getName();
     }
 
@@ -106,23 +103,14 @@ final class ServiceActions {
     }
 
     private Done restart(Form form) {
-        ServiceSpec.Builder spec = service(form).getSpec().toBuilder();
-        spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
-        return new Done("The tasks of " + name(update(form, spec.build())) + " are being replaced.");
+        return new Done("The tasks of " + name(update(form, restarted(service(form)))) + " are being replaced.");
     }
 
     /** Rolls back to the previous spec, or to the revision that the form names. */
     private Done rollBack(Form form) {
         long revision = form.has("revision") ? form.number("revision") : 0;
-        Service service = calls.call(
-                        ControlCalls.updateService(),
-                        UpdateServiceRequest.newBuilder()
-                                .setId(form.text("id"))
-                                .setVersion(form.number("version"))
-                                .setRollback(true)
-                                .setToRevision(revision)
-                                .build())
-                .getService();
+        Service service =
+                update(form, UpdateServiceRequest.newBuilder().setRollback(true).setToRevision(revision));
         return new Done(name(service) + " goes back to "
                 + (revision == 0 ? "what it was before." : "revision " + revision + "."));
     }
@@ -137,7 +125,7 @@ final class ServiceActions {
                 "The " + UpdateView.noun(paused) + " of " + name(paused) + " is paused.",
                 "Go on",
                 "/do/resume",
-                Map.of("id", paused.getId(), "version", version(paused)));
+                ServiceView.fields(paused));
     }
 
     /** A paused update resumes when the same spec is sent again. */
@@ -156,12 +144,9 @@ final class ServiceActions {
                 .getContainer()
                 .getImage()
                 .equals(before.getSpec().getTask().getContainer().getImage());
-        Service changed = update(form, after, otherImage);
-        return new Done(
-                name(changed) + " is changed.",
-                "Undo",
-                "/do/rollback",
-                Map.of("id", changed.getId(), "version", version(changed)));
+        Service changed =
+                update(form, UpdateServiceRequest.newBuilder().setSpec(after).setResolveImage(otherImage));
+        return new Done(name(changed) + " is changed.", "Undo", "/do/rollback", ServiceView.fields(changed));
     }
 
     /** Reveals the value of one environment variable, but only after the audit log has recorded the user. */

@@ -43,14 +43,7 @@ record ServiceChange(
                 dropped.add(field.substring(DROP.length()));
             }
         });
-        for (String line : form.optional("more").orElse("").split("\\R", -1)) {
-            int equals = line.indexOf('=');
-            if (equals > 0) {
-                set.put(line.substring(0, equals).strip(), line.substring(equals + 1));
-            } else if (!line.isBlank()) {
-                throw new HttpFailure(400, "New variables are lines of NAME=VALUE, not: " + line);
-            }
-        }
+        set.putAll(Form.variables(form.optional("more").orElse(""), "New variables"));
         return new ServiceChange(
                 form.optional("image"),
                 form.optional("replicas").map(_ -> form.number("replicas")),

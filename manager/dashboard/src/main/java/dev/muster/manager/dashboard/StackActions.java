@@ -12,14 +12,7 @@ import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Recorded;
 
 /** Actions on stacks. One request. */
-final class StackActions {
-    private final Calls calls;
-    private final Deployment deployment;
-
-    StackActions(Calls calls) {
-        this.calls = calls;
-        this.deployment = new Deployment(calls);
-    }
+record StackActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(StackActions::new, "stack")
@@ -29,12 +22,12 @@ final class StackActions {
     }
 
     private Part preview(Form form) {
-        PlanView plan = deployment.preview(form);
+        PlanView plan = new Deployment(calls).preview(form);
         return new Part(Pages.write(out -> JteplanGenerated.render(out, null, plan)));
     }
 
     private Done deploy(Form form) {
-        return new Done(deployment.deploy(form));
+        return new Done(new Deployment(calls).deploy(form));
     }
 
     Done remove(Form form) {

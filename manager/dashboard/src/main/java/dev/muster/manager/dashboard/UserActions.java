@@ -15,12 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Admin actions on accounts. One request. */
-final class UserActions {
-    private final Calls calls;
-
-    UserActions(Calls calls) {
-        this.calls = calls;
-    }
+record UserActions(Calls calls) {
 
     static void addTo(Actions actions) {
         actions.of(UserActions::new, "user")

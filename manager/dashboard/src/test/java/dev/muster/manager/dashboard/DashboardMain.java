@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
-import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
 import dev.muster.manager.gate.Views;
@@ -75,7 +75,7 @@ public final class DashboardMain {
                     throw new IllegalStateException("nothing is changed here");
                 },
                 "n0",
-                () -> Freshness.Contact.led("n0"),
+                () -> Contacts.withLeader("n0"),
                 now::get);
         var router = new Pages(new PageCache(context), context).addTo(new Router(new Gate(_ -> HttpCaller.ROOT)));
         var threads = ManagementFactory.getThreadMXBean();

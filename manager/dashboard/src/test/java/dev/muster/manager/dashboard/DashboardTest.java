@@ -11,6 +11,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
+import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Views;
@@ -46,7 +47,7 @@ class DashboardTest {
                         throw ControlFailure.unavailable("no majority of managers answers");
                     },
                     "node1",
-                    () -> Freshness.Contact.led("node1"),
+                    () -> Contacts.withLeader("node1"),
                     this::now),
             codes,
             sessions,

@@ -18,7 +18,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Views;
 import dev.muster.manager.simulation.Simulation;
@@ -75,7 +75,7 @@ class LogLinesTest {
             Map::of,
             () -> control,
             "node1",
-            () -> Freshness.Contact.led("node1"),
+            () -> Contacts.withLeader("node1"),
             () -> Simulation.START));
 
     @BeforeEach

@@ -9,6 +9,7 @@ import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
 import dev.muster.manager.dashboard.session.TrustedProxy;
+import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Views;
@@ -37,7 +38,7 @@ final class Managers {
     final Sessions sessions;
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
-    Freshness.Contact contact = Freshness.Contact.led("n1");
+    Freshness.Contact contact = Contacts.withLeader("n1");
 
     final Control control = Control.of(
             log,

@@ -21,7 +21,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Route;
 import dev.muster.http.Router;
-import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
 import dev.muster.manager.gate.Views;
@@ -125,7 +125,7 @@ class NarrowViewTest {
                 caller -> caller.name().equals("bob")
                         ? new Views.Scope("without shop", _ -> ofBob)
                         : Views.Scope.CLUSTER);
-        var contact = Freshness.Contact.led("node1");
+        var contact = Contacts.withLeader("node1");
         var context = new DashboardContext(views, Map::of, () -> null, "node1", () -> contact, cluster::now);
         var gate = new Gate(
                 exchange -> new HttpCaller(exchange.header("User").orElseThrow(), UserRole.ADMIN, "192.0.2.1"));

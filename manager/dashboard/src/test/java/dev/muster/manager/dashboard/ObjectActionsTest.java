@@ -16,7 +16,7 @@ import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.container.ScriptedNode;
 import dev.muster.manager.control.service.ImageResolver;
-import dev.muster.manager.dashboard.view.Freshness;
+import dev.muster.manager.dashboard.view.Contacts;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
 import dev.muster.manager.gate.Views;
@@ -67,7 +67,7 @@ class ObjectActionsTest {
             Map::of,
             () -> control,
             "node1",
-            () -> Freshness.Contact.led("node1"),
+            () -> Contacts.withLeader("node1"),
             () -> Simulation.START);
     private final PageCache cache = new PageCache(context);
     private final Router router = new Pages(cache, context)

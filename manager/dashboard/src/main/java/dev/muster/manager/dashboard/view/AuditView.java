@@ -3,7 +3,6 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditText;
 import dev.muster.api.LetterCase;
-import dev.muster.api.Timestamps;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.net.URLEncoder;
@@ -72,7 +71,7 @@ public record AuditView(
         Collections.reverse(entries);
         return entries.stream()
                 .map(entry -> new Entry(
-                        new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), model.now()),
+                        model.age(entry.getMeta().getCreatedAt()),
                         entry.getActor().getName(),
                         AuditText.from(entry),
                         entry.getAction(),

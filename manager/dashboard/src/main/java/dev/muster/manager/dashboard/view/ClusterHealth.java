@@ -55,14 +55,10 @@ public record ClusterHealth(
                 .toList();
         return new ClusterHealth(
                 state.nodes().size(),
-                down.stream().map(node -> node.getDescription().getHostname()).toList(),
-                Overview.silentManagers(state).stream()
-                        .map(node -> node.getDescription().getHostname())
-                        .toList(),
+                Nodes.names(down),
+                Nodes.names(Overview.silentManagers(state)),
                 SharedLabel.of(down, state.nodes().values()),
-                Nodes.failing(state).stream()
-                        .map(node -> node.getDescription().getHostname())
-                        .toList(),
+                Nodes.names(Nodes.failing(state)),
                 troubled.stream()
                         .filter(ClusterHealth::lacks)
                         .map(one -> new Lacking(one.name(), one.running(), one.desired()))

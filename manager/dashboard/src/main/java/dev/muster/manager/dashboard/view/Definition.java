@@ -7,11 +7,12 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NetworkUse;
 import dev.muster.stack.grammar.NanoCpus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * A service's definition, and the parts of it that can be edited. Pure. Values of environment variables are left out.
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * @param cpus,memory limits as people write them; empty if there is none
  */
 public record Definition(
-        List<ServiceView.Fact> facts,
+        List<Fact> facts,
         List<Port> ports,
         List<String> variables,
         String image,
@@ -63,6 +64,10 @@ public record Definition(
         return size + units[unit];
     }
 
+    static String portText(PortConfig port) {
+        return PortAddresses.prefix(port) + port.getPublishedPort() + " → " + port.getTargetPort();
+    }
+
     private static List<Port> ports(ClusterState state, List<PortConfig> ports) {
         String host = state.nodes().values().stream()
                 .filter(node -> node.getStatus().getState() == NodeState.NODE_READY)
@@ -77,50 +82,35 @@ public record Definition(
                             && port.getHostIp().isEmpty()
                             && port.getProtocol() == PortProtocol.PROTOCOL_TCP
                             && port.getPublishedPort() > 0;
-                    return new Port(
-                            PortAddresses.prefix(port) + port.getPublishedPort() + " → " + port.getTargetPort(),
-                            browsers ? "http://" + host + ":" + port.getPublishedPort() : "");
+                    return new Port(portText(port), browsers ? "http://" + host + ":" + port.getPublishedPort() : "");
                 })
                 .toList();
     }
 
-    private static List<ServiceView.Fact> facts(ClusterState state, Service service) {
+    private static List<Fact> facts(ClusterState state, Service service) {
         var task = service.getSpec().getTask();
         ContainerSpec container = task.getContainer();
         var limits = task.getResources().getLimits();
         var reserved = task.getResources().getReservations();
-        var facts = new ArrayList<ServiceView.Fact>();
-        facts.add(new ServiceView.Fact("image", Images.name(container.getImage())));
-        facts.add(new ServiceView.Fact("command", String.join(" ", container.getCommandList())));
-        facts.add(new ServiceView.Fact("arguments", String.join(" ", container.getArgsList())));
-        facts.add(new ServiceView.Fact("limits", amount(limits.getNanoCpus(), limits.getMemoryBytes())));
-        facts.add(new ServiceView.Fact("reserved", amount(reserved.getNanoCpus(), reserved.getMemoryBytes())));
-        facts.add(new ServiceView.Fact(
-                "networks",
-                task.getNetworksList().stream()
-                        .map(network -> state.network(network.getTarget())
-                                .map(one -> one.getSpec().getAnnotations().getName())
-                                .orElse(network.getTarget()))
-                        .collect(Collectors.joining(", "))));
-        facts.add(new ServiceView.Fact(
-                "addresses",
-                service.getEndpoint().getVirtualIpsList().stream()
-                        .map(address -> address.getAddress().replaceFirst("/.*", ""))
-                        .collect(Collectors.joining(", "))));
-        facts.add(new ServiceView.Fact(
-                "mounts",
-                container.getMountsList().stream()
-                        .map(mount -> mount.getSource() + " at " + mount.getTarget())
-                        .collect(Collectors.joining(", "))));
-        facts.add(new ServiceView.Fact(
-                "secrets",
-                container.getSecretsList().stream()
-                        .map(secret -> secret.getSecretName())
-                        .collect(Collectors.joining(", "))));
-        facts.add(new ServiceView.Fact(
-                "placement", String.join(", ", task.getPlacement().getConstraintsList())));
-        facts.removeIf(fact -> fact.value().isBlank());
-        return List.copyOf(facts);
+        var addresses = service.getEndpoint().getVirtualIpsList();
+        return new Facts()
+                .add("image", Images.name(container.getImage()))
+                .add("command", String.join(" ", container.getCommandList()))
+                .add("arguments", String.join(" ", container.getArgsList()))
+                .add("limits", amount(limits.getNanoCpus(), limits.getMemoryBytes()))
+                .add("reserved", amount(reserved.getNanoCpus(), reserved.getMemoryBytes()))
+                .add("networks", Words.join(task.getNetworksList(), network -> networkName(state, network.getTarget())))
+                .add("addresses", Words.join(addresses, ip -> NetworkUse.bare(ip.getAddress())))
+                .add("mounts", Words.join(container.getMountsList(), one -> one.getSource() + " at " + one.getTarget()))
+                .add("secrets", Words.join(container.getSecretsList(), secret -> secret.getSecretName()))
+                .add("placement", String.join(", ", task.getPlacement().getConstraintsList()))
+                .list();
+    }
+
+    private static String networkName(ClusterState state, String id) {
+        return state.network(id)
+                .map(network -> network.getSpec().getAnnotations().getName())
+                .orElse(id);
     }
 
     private static String amount(long nanoCpus, long memoryBytes) {

@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
-import dev.muster.api.Timestamps;
 import dev.muster.stack.StackTexts;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +49,7 @@ public record DeployView(
                         : files,
                 variables,
                 record.map(stack -> "as deployed at "
-                                + new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), model.now()).clock()
+                                + model.age(stack.getMeta().getUpdatedAt()).clock()
                                 + (stack.getActor().getName().isEmpty()
                                         ? ""
                                         : " by " + stack.getActor().getName()))

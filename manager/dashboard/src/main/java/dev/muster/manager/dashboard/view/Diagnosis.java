@@ -46,7 +46,7 @@ public record Diagnosis(String task, String where, String what, String hint) {
         ClusterState state = model.state();
         String node = SlotView.hostname(state, task.getNodeId());
 
-        String age = new Age(Timestamps.instant(task.getStatus().getTimestamp()), model.now()).text();
+        String age = model.age(task.getStatus().getTimestamp()).text();
         return new Diagnosis(
                 task.getId(),
                 (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)

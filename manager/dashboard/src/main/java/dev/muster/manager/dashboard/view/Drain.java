@@ -39,7 +39,7 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                 .filter(effect -> effect.mark() == Mark.BAD)
                 .map(Effect::service)
                 .toList();
-        String name = node.getDescription().getHostname();
+        String name = Nodes.name(node);
         long all = tasks(effects, Mark.RUN) + tasks(effects, Mark.OFF) + tasks(effects, Mark.BAD);
         return new Drain(
                 "Drain " + name + "?"

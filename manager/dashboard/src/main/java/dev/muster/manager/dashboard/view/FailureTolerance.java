@@ -148,7 +148,7 @@ public record FailureTolerance(Kind kind, String node, String service) {
             var load = state.load(node.getId());
             if (load.nanoCpus() > freeCpus - freeCpus(state, node)
                     || load.memoryBytes() > freeBytes - freeBytes(state, node)) {
-                return new FailureTolerance(Kind.FULL, node.getDescription().getHostname(), "");
+                return new FailureTolerance(Kind.FULL, Nodes.name(node), "");
             }
         }
         return new FailureTolerance(Kind.NOTHING, "", "");

@@ -35,12 +35,7 @@ public record Freshness(Mark mark, String sentence, String more, boolean closed,
      * @param outage why there are too few, and what to do; empty if there are enough
      */
     public record Contact(
-            String node, Optional<Instant> leaderless, int answering, int all, Set<String> silent, String outage) {
-        /** The contact of a manager that has a leader. */
-        public static Contact led(String node) {
-            return new Contact(node, Optional.empty(), 0, 0, Set.of(), "");
-        }
-    }
+            String node, Optional<Instant> leaderless, int answering, int all, Set<String> silent, String outage) {}
 
     public static Freshness of(ClusterState state, Contact contact, Instant now) {
         List<Peer> others = others(state, contact.node());
@@ -96,8 +91,6 @@ public record Freshness(Mark mark, String sentence, String more, boolean closed,
     }
 
     private static Peer peer(Node node) {
-        return new Peer(
-                node.getDescription().getHostname(),
-                "https://" + node.getDescription().getDashboard());
+        return new Peer(Nodes.name(node), "https://" + node.getDescription().getDashboard());
     }
 }

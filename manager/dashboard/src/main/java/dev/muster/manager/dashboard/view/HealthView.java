@@ -3,6 +3,7 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Cluster;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
+import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.pki.Pem;
@@ -12,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The health page: whether the cluster will survive the next failure. Pure.
@@ -24,7 +24,7 @@ public record HealthView(
         Summary summary,
         List<Manager> managers,
         List<Certificate> certificates,
-        List<ServiceView.Fact> facts,
+        List<Fact> facts,
         ClusterSettingsView settings,
         Map<String, String> fields)
         implements PageView {
@@ -41,7 +41,7 @@ public record HealthView(
         List<Manager> managers = state.managers().values().stream()
                 .sorted(Comparator.comparing((Node node) -> answers(node))
                         .thenComparing(node -> !node.getManagerStatus().getLeader())
-                        .thenComparing(node -> node.getDescription().getHostname()))
+                        .thenComparing(Nodes::name))
                 .map(node -> manager(model, node, freshness))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
@@ -56,9 +56,7 @@ public record HealthView(
 
     /** The common form fields plus one more. */
     public Map<String, String> with(String name, String value) {
-        var all = new TreeMap<>(fields);
-        all.put(name, value);
-        return all;
+        return FormFields.with(fields, name, value);
     }
 
     private static boolean answers(Node node) {
@@ -79,7 +77,7 @@ public record HealthView(
                 : node.getManagerStatus().getLeader() ? "leads" : "follows";
         return new Manager(
                 node.getId(),
-                node.getDescription().getHostname(),
+                Nodes.name(node),
                 !answers ? Mark.BAD : freshness.closed() ? Mark.WARN : Mark.OK,
                 answers ? status : "does not answer",
                 node.getManagerStatus().getAddress(),
@@ -93,9 +91,7 @@ public record HealthView(
         model.state().nodes().values().stream()
                 .flatMap(node -> Nodes.certificateEnd(node, model.now()).stream()
                         .map(end -> new Certificate(
-                                node.getDescription().getHostname(),
-                                Nodes.endsSoon(model.state(), end) ? Mark.WARN : Mark.OK,
-                                end)))
+                                Nodes.name(node), Nodes.endsSoon(model.state(), end) ? Mark.WARN : Mark.OK, end)))
                 .sorted(Comparator.comparing(certificate -> certificate.end().at()))
                 .limit(MAX_CERTIFICATES)
                 .forEach(certificates::add);
@@ -140,16 +136,16 @@ public record HealthView(
                         "health");
     }
 
-    private static List<ServiceView.Fact> facts(Cluster cluster, ClusterSettingsView settings) {
+    private static List<Fact> facts(Cluster cluster, ClusterSettingsView settings) {
         return List.of(
-                new ServiceView.Fact("cluster", cluster.getId()),
-                new ServiceView.Fact("feature level", Integer.toString(cluster.getFeatureLevel())),
-                new ServiceView.Fact(
+                new Fact("cluster", cluster.getId()),
+                new Fact("feature level", Integer.toString(cluster.getFeatureLevel())),
+                new Fact(
                         "managers locked",
                         settings.autolock() ? "yes: after a restart a manager needs the unlock key" : "no"),
-                new ServiceView.Fact("history", settings.history() + " ended tasks of each slot"),
-                new ServiceView.Fact("nodes report", "every " + settings.heartbeat()),
-                new ServiceView.Fact("certificates", "of nodes are valid for " + settings.expiry()),
-                new ServiceView.Fact("snapshots", "every " + settings.interval() + " log entries"));
+                new Fact("history", settings.history() + " ended tasks of each slot"),
+                new Fact("nodes report", "every " + settings.heartbeat()),
+                new Fact("certificates", "of nodes are valid for " + settings.expiry()),
+                new Fact("snapshots", "every " + settings.interval() + " log entries"));
     }
 }

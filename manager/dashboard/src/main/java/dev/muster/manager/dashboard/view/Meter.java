@@ -4,6 +4,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeUsage;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.UsageView;
+import java.util.List;
 
 /**
  * How much of a resource is used, and how much is reserved for tasks, in percent. Both are shown because they are
@@ -32,6 +33,32 @@ public record Meter(boolean known, int used, int reserved) {
                         percent(uses.getMemoryKib() * 1024, has.getMemoryBytes()),
                         percent(load.memoryBytes(), has.getMemoryBytes())),
                 new Meter(known, percent(uses.getDiskMib(), uses.getDiskSizeMib()), 0));
+    }
+
+    /** The usage of those nodes that have reported theirs. Reservations are left out. */
+    static Host total(UsageView usage, List<Node> nodes) {
+        long cpu = 0;
+        long cpus = 0;
+        long memory = 0;
+        long memories = 0;
+        long disk = 0;
+        long disks = 0;
+        for (Node node : nodes) {
+            NodeUsage uses = usage.node(node.getId()).orElse(NodeUsage.getDefaultInstance());
+            if (uses.getMemoryKib() > 0) {
+                cpu += uses.getCpuPercent() * NANOS / 100;
+                cpus += node.getDescription().getResources().getNanoCpus();
+                memory += uses.getMemoryKib() * 1024;
+                memories += node.getDescription().getResources().getMemoryBytes();
+                disk += uses.getDiskMib();
+                disks += uses.getDiskSizeMib();
+            }
+        }
+        return new Host(share(cpu, cpus), share(memory, memories), share(disk, disks));
+    }
+
+    private static Meter share(long used, long all) {
+        return new Meter(all != 0, percent(used, all), 0);
     }
 
     static int percent(long part, long whole) {

@@ -1,8 +1,9 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.Service;
-import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
 import java.util.Comparator;
@@ -10,15 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A network's page: its members and their addresses. Pure. */
 public record NetworkView(
-        Summary summary,
-        NetworksView.Row network,
-        Map<String, String> fields,
-        List<Member> members,
-        List<ServiceView.Fact> facts)
+        Summary summary, NetworksView.Row network, Map<String, String> fields, List<Member> members, List<Fact> facts)
         implements PageView {
     private static final int MAX_MEMBERS = 200;
 
@@ -44,9 +40,7 @@ public record NetworkView(
         return new NetworkView(
                 summary(row),
                 row,
-                Map.of(
-                        "id", network.getId(),
-                        "version", Long.toString(network.getMeta().getVersion())),
+                FormFields.of(network.getId(), network.getMeta()),
                 members(state, network),
                 facts(model, network));
     }
@@ -55,8 +49,8 @@ public record NetworkView(
         if (!row.error().isEmpty()) {
             return new Summary(Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), row.name());
         }
-        long left = row.addresses().all() - row.addresses().taken();
-        String free = Words.count(left, "address is", "addresses are") + " free.";
+
+        String free = Words.count(row.addresses().free(), "address is", "addresses are") + " free.";
         return new Summary(
                 row.mark(),
                 row.users().isNone()
@@ -85,26 +79,17 @@ public record NetworkView(
                 .orElse("");
     }
 
-    private static List<ServiceView.Fact> facts(PageModel model, Network network) {
-        var config = network.getIpam().getConfigsList().stream().findFirst();
-        var age = new Age(Timestamps.instant(network.getMeta().getCreatedAt()), model.now());
-        return Stream.of(
-                        new ServiceView.Fact("id", network.getId()),
-                        new ServiceView.Fact(
-                                "subnet", config.map(one -> one.getSubnet()).orElse("")),
-                        new ServiceView.Fact(
-                                "range", config.map(one -> one.getRange()).orElse("")),
-                        new ServiceView.Fact(
-                                "gateway", config.map(one -> one.getGateway()).orElse("")),
-                        new ServiceView.Fact("IPv6 subnet", network.getSubnet6()),
-                        new ServiceView.Fact("kind", NetworksView.kind(network)),
-                        new ServiceView.Fact(
-                                "stack",
-                                network.getSpec()
-                                        .getAnnotations()
-                                        .getLabelsOrDefault("com.docker.stack.namespace", "")),
-                        new ServiceView.Fact("created", age.dateTime()))
-                .filter(fact -> !fact.value().isBlank())
-                .toList();
+    private static List<Fact> facts(PageModel model, Network network) {
+        var config = network.getIpam().getConfigsList().stream().findFirst().orElse(IpamConfig.getDefaultInstance());
+        return new Facts()
+                .add("id", network.getId())
+                .add("subnet", config.getSubnet())
+                .add("range", config.getRange())
+                .add("gateway", config.getGateway())
+                .add("IPv6 subnet", network.getSubnet6())
+                .add("kind", NetworksView.kind(network))
+                .add("stack", Stacks.of(network.getSpec().getAnnotations()))
+                .add("created", model.age(network.getMeta().getCreatedAt()).dateTime())
+                .list();
     }
 }

@@ -41,7 +41,11 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
 
         /** Whether few addresses are left. An update may need one more address for each task. */
         boolean scarce() {
-            return all > 0 && all - taken < Math.min(FEW, all / 4 + 1);
+            return all > 0 && free() < Math.min(FEW, all / 4 + 1);
+        }
+
+        long free() {
+            return all - taken;
         }
 
         public int percent() {
@@ -74,9 +78,7 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
         UsedBy users = users(state, network);
         return new Row(
                 network.getSpec().getAnnotations().getName(),
-                network.getIpam().getConfigsList().stream()
-                        .map(config -> config.getSubnet())
-                        .collect(Collectors.joining(", ")),
+                Words.join(network.getIpam().getConfigsList(), config -> config.getSubnet()),
                 Addresses.of(state, network),
                 kind(network),
                 users,
@@ -115,11 +117,7 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
                         ? new Summary(
                                 Mark.WARN,
                                 row.name() + " has "
-                                        + Words.count(
-                                                row.addresses().all()
-                                                        - row.addresses().taken(),
-                                                "address",
-                                                "addresses")
+                                        + Words.count(row.addresses().free(), "address", "addresses")
                                         + " left.",
                                 "Tasks that find none wait. A network with a larger subnet helps.",
                                 "addresses run out")

@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Node;
-import dev.muster.api.NodeUsage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,19 +62,15 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
         List<Node> nodes = state.nodes().values().stream()
                 .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
                         .thenComparingInt(node -> -state.load(node.getId()).activeTasks())
-                        .thenComparing(node -> node.getDescription().getHostname()))
+                        .thenComparing(Nodes::name))
                 .toList();
         List<Node> shown = nodes.stream().limit(MAX_NODES).toList();
         int tasks = shown.stream()
                 .mapToInt(node -> state.load(node.getId()).activeTasks())
                 .sum();
         var layout = new Layout(model, tasks > MAX_DOTS ? 10 : 1, highlighted, new HashMap<>());
-        Map<String, List<Node>> groups = new TreeMap<>();
-        shown.forEach(node -> groups.computeIfAbsent(grouping.of(node), _ -> new ArrayList<>())
-                .add(node));
-        Map<String, List<Node>> all = new HashMap<>();
-        nodes.forEach(node ->
-                all.computeIfAbsent(grouping.of(node), _ -> new ArrayList<>()).add(node));
+        var groups = new TreeMap<>(shown.stream().collect(Collectors.groupingBy(grouping::of)));
+        Map<String, List<Node>> all = nodes.stream().collect(Collectors.groupingBy(grouping::of));
         List<Zone> zones = groups.entrySet().stream()
                 .map(group -> zone(
                         layout,
@@ -114,22 +110,10 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
     }
 
     private static String use(PageModel model, List<Node> nodes) {
-        long cpu = 0;
-        long cpus = 0;
-        long memory = 0;
-        long memories = 0;
-        for (Node node : nodes) {
-            NodeUsage uses = model.usage().node(node.getId()).orElse(NodeUsage.getDefaultInstance());
-            if (uses.getMemoryKib() > 0) {
-                cpu += uses.getCpuPercent() * 10_000_000L;
-                cpus += node.getDescription().getResources().getNanoCpus();
-                memory += uses.getMemoryKib() * 1024;
-                memories += node.getDescription().getResources().getMemoryBytes();
-            }
-        }
-        return memories == 0
-                ? ""
-                : ", CPU " + Meter.percent(cpu, cpus) + " %, memory " + Meter.percent(memory, memories) + " %";
+        Meter.Host total = Meter.total(model.usage(), nodes);
+        return total.memory().known()
+                ? ", CPU " + total.cpu().used() + " %, memory " + total.memory().used() + " %"
+                : "";
     }
 
     private static NodeColumn column(Layout layout, Node node) {
@@ -154,7 +138,7 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
         for (int dot = 0; dot < (others + layout.tasksPerDot() - 1) / layout.tasksPerDot(); dot++) {
             healthy.add(new Dot(Mark.OK, -1, false));
         }
-        String name = node.getDescription().getHostname();
+        String name = Nodes.name(node);
         int running = healthy.size() - (others + layout.tasksPerDot() - 1) / layout.tasksPerDot() + others;
         return new NodeColumn(
                 name,

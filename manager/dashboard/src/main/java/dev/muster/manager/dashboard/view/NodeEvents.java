@@ -34,8 +34,7 @@ public final class NodeEvents {
         events.add(new Event(
                 Nodes.since(node, now),
                 Nodes.mark(node).isTrouble() ? Nodes.mark(node) : Mark.OK,
-                node.getDescription().getHostname()
-                        + (Nodes.mark(node).isTrouble() ? " is " + Nodes.status(node) : " is connected"),
+                Nodes.name(node) + (Nodes.mark(node).isTrouble() ? " is " + Nodes.status(node) : " is connected"),
                 ""));
         state.tasksByNode(node.getId()).values().stream()
                 .flatMap(task -> of(state, task, now).stream())

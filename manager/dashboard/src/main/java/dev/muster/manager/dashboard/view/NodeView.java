@@ -7,7 +7,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskStates;
-import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.state.ClusterState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -15,8 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A node's page: its state, its tasks, and whether it can be taken out of service. Pure.
@@ -35,7 +33,7 @@ public record NodeView(
         List<Resource> resources,
         List<Label> labels,
         List<NodeEvents.Event> events,
-        List<ServiceView.Fact> facts)
+        List<Fact> facts)
         implements PageView {
     private static final int MAX_TASKS = 200;
     private static final long NANOS = 1_000_000_000;
@@ -60,9 +58,7 @@ public record NodeView(
             Map<String, String> fields, String availability, boolean manager, String managers, boolean down) {
 
         public Map<String, String> with(String name, String value) {
-            var all = new TreeMap<>(fields);
-            all.put(name, value);
-            return all;
+            return FormFields.with(fields, name, value);
         }
     }
 
@@ -88,14 +84,14 @@ public record NodeView(
                         task.getSlot() == 0 ? "" : Long.toString(task.getSlot()),
                         TaskGrid.dot(task).mark(),
                         TaskGrid.dot(task).word(),
-                        new Age(Timestamps.instant(task.getStatus().getTimestamp()), model.now())))
+                        model.age(task.getStatus().getTimestamp())))
                 .sorted(Comparator.comparing((Task task) -> task.mark() == Mark.OK)
                         .thenComparing(Task::service))
                 .toList();
         Actions actions = actions(state, node);
         return new NodeView(
                 summary(model, node, tasks.size()),
-                node.getDescription().getHostname(),
+                Nodes.name(node),
                 Nodes.reference(state, node),
                 actions,
                 Drain.of(state, node),
@@ -113,7 +109,7 @@ public record NodeView(
     }
 
     private static Summary summary(PageModel model, Node node, int tasks) {
-        String name = node.getDescription().getHostname();
+        String name = Nodes.name(node);
         boolean trouble = Nodes.mark(node).isTrouble();
         String there = Words.count(tasks, "task is", "tasks are") + " there.";
         String problems = Nodes.problems(node);
@@ -136,11 +132,7 @@ public record NodeView(
         long then = managers + (manager ? -1 : 1);
         long mayFail = (then - 1) / 2;
         return new Actions(
-                Map.of(
-                        "id",
-                        node.getId(),
-                        "version",
-                        Long.toString(node.getMeta().getVersion())),
+                FormFields.of(node.getId(), node.getMeta()),
                 LetterCase.lower(node.getSpec().getAvailability().name().substring("AVAILABILITY_".length())),
                 manager,
                 "Then there are " + Words.count(then, "manager", "managers") + ", and "
@@ -169,23 +161,20 @@ public record NodeView(
                 .toPlainString();
     }
 
-    private static List<ServiceView.Fact> facts(PageModel model, Node node) {
+    private static List<Fact> facts(PageModel model, Node node) {
         NodeDescription description = node.getDescription();
         String certificate = Nodes.certificateEnd(node, model.now())
                 .map(end -> end.ends() + ", on " + end.dateTime())
                 .orElse("");
-        return Stream.of(
-                        new ServiceView.Fact("id", node.getId()),
-                        new ServiceView.Fact("role", TaskGrid.role(node)),
-                        new ServiceView.Fact("address", node.getStatus().getAddress()),
-                        new ServiceView.Fact("version", description.getEngineVersion()),
-                        new ServiceView.Fact(
-                                "platform",
-                                description.getPlatform().getOs() + " "
-                                        + description.getPlatform().getArchitecture()),
-                        new ServiceView.Fact("certificate", certificate),
-                        new ServiceView.Fact("volumes", String.join(", ", description.getVolumesList())))
-                .filter(fact -> !fact.value().isBlank())
-                .toList();
+        var platform = description.getPlatform();
+        return new Facts()
+                .add("id", node.getId())
+                .add("role", TaskGrid.role(node))
+                .add("address", node.getStatus().getAddress())
+                .add("version", description.getEngineVersion())
+                .add("platform", platform.getOs() + " " + platform.getArchitecture())
+                .add("certificate", certificate)
+                .add("volumes", String.join(", ", description.getVolumesList()))
+                .list();
     }
 }

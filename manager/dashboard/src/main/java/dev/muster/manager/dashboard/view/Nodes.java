@@ -23,6 +23,14 @@ final class Nodes {
 
     private Nodes() {}
 
+    static String name(Node node) {
+        return node.getDescription().getHostname();
+    }
+
+    static List<String> names(List<Node> nodes) {
+        return nodes.stream().map(Nodes::name).toList();
+    }
+
     /** The connected nodes that report problems. */
     static List<Node> failing(ClusterState state) {
         return state.nodes().values().stream()

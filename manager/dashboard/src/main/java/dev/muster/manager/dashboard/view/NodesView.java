@@ -31,7 +31,7 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
     public static NodesView of(PageModel model, Query query) {
         List<Node> nodes = model.state().nodes().values().stream()
                 .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
-                        .thenComparing(node -> node.getDescription().getHostname()))
+                        .thenComparing(Nodes::name))
                 .toList();
         List<Row> rows = nodes.stream().map(node -> row(model, node)).toList();
         return new NodesView(
@@ -47,7 +47,7 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
         boolean leads = node.getManagerStatus().getLeader();
         return new Row(
                 node.getId(),
-                node.getDescription().getHostname(),
+                Nodes.name(node),
                 Nodes.mark(node),
                 Nodes.status(node) + (leads ? ", leads" : ""),
                 more(state, node, model.now()),
@@ -99,10 +99,7 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
     }
 
     private static String names(List<Node> nodes) {
-        List<String> first = nodes.stream()
-                .limit(3)
-                .map(node -> node.getDescription().getHostname())
-                .toList();
+        List<String> first = Nodes.names(nodes.subList(0, Math.min(3, nodes.size())));
         return nodes.size() > 3 ? String.join(", ", first) + " and " + (nodes.size() - 3) + " more" : Words.list(first);
     }
 }

@@ -2,7 +2,6 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
-import dev.muster.api.Timestamps;
 import java.util.List;
 
 /** The text for an object that does not exist: who removed it, and which objects have similar names. Pure. */
@@ -17,7 +16,7 @@ public final class NotFoundText {
                                 && subject.getName().equals(name)))
                 .reduce((_, last) -> last)
                 .map(entry -> ": " + entry.getActor().getName() + " removed it at "
-                        + new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), model.now()).clock())
+                        + model.age(entry.getMeta().getCreatedAt()).clock())
                 .orElse("");
         String wanted = LetterCase.lower(name);
         List<String> like = model.services().stream()

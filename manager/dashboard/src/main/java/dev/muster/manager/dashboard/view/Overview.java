@@ -118,7 +118,7 @@ public record Overview(
         List<Problem> problems = new ArrayList<>();
         List<Node> down = state.nodes().values().stream()
                 .filter(node -> Nodes.mark(node).isTrouble())
-                .sorted(Comparator.comparing(node -> node.getDescription().getHostname()))
+                .sorted(Comparator.comparing(Nodes::name))
                 .toList();
         if (down.size() > MAX_NODES_APART) {
             problems.add(together(model, down));
@@ -126,38 +126,26 @@ public record Overview(
             down.forEach(node -> problems.add(down(node, now)));
         }
         for (Node node : Nodes.failing(state)) {
-            problems.add(new Problem(
-                    new Age(Timestamps.instant(node.getMeta().getUpdatedAt()), now),
-                    Mark.WARN,
-                    node.getDescription().getHostname(),
-                    "/nodes/" + node.getId(),
-                    Nodes.FAILING,
-                    Nodes.problems(node)));
+            problems.add(problem(
+                    model.age(node.getMeta().getUpdatedAt()), Mark.WARN, node, Nodes.FAILING, Nodes.problems(node)));
         }
         for (Node node : silentManagers(state)) {
-            problems.add(new Problem(
-                    new Age(Timestamps.instant(node.getMeta().getUpdatedAt()), now),
-                    Mark.WARN,
-                    node.getDescription().getHostname(),
-                    "/nodes/" + node.getId(),
-                    "does not answer as a manager",
-                    "If its host is down, its tasks move when its heartbeats are overdue."));
+            Age since = model.age(node.getMeta().getUpdatedAt());
+            String reason = "If its host is down, its tasks move when its heartbeats are overdue.";
+            problems.add(problem(since, Mark.WARN, node, "does not answer as a manager", reason));
         }
         return problems;
     }
 
     private static Problem down(Node node, Instant now) {
-        var since = new Age(Timestamps.instant(node.getStatus().getSince()), now);
-        return new Problem(
-                since,
-                Nodes.mark(node),
-                node.getDescription().getHostname(),
-                "/nodes/" + node.getId(),
-                "is " + Nodes.status(node),
-                Words.sentence(
-                        node.getStatus().getMessage().isEmpty()
-                                ? "no sign of life since " + since.clock()
-                                : node.getStatus().getMessage()));
+        Age since = Nodes.since(node, now);
+        String message = node.getStatus().getMessage();
+        String reason = Words.sentence(message.isEmpty() ? "no sign of life since " + since.clock() : message);
+        return problem(since, Nodes.mark(node), node, "is " + Nodes.status(node), reason);
+    }
+
+    private static Problem problem(Age since, Mark mark, Node node, String text, String reason) {
+        return new Problem(since, mark, Nodes.name(node), "/nodes/" + node.getId(), text, reason);
     }
 
     private static Problem together(PageModel model, List<Node> down) {
@@ -166,8 +154,7 @@ public record Overview(
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         var since = new Age(first, model.now());
-        List<String> names =
-                down.stream().map(node -> node.getDescription().getHostname()).toList();
+        List<String> names = Nodes.names(down);
         return new Problem(
                 since,
                 Mark.BAD,
@@ -214,7 +201,7 @@ public record Overview(
     private static String tolerance(ClusterState state) {
         return state.managers().values().stream()
                 .filter(node -> node.getManagerStatus().getLeader())
-                .map(node -> node.getDescription().getHostname() + " leads.")
+                .map(node -> Nodes.name(node) + " leads.")
                 .findFirst()
                 .orElse("");
     }

@@ -1,6 +1,8 @@
 package dev.muster.manager.dashboard.view;
 
+import com.google.protobuf.Timestamp;
 import dev.muster.api.Service;
+import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.UsageView;
 import java.time.Instant;
@@ -57,6 +59,10 @@ public record PageModel(
     private boolean isUnchanged(Service service, ClusterState later) {
         return state.services().get(service.getId()) == service
                 && state.slots(service.getId()) == later.slots(service.getId());
+    }
+
+    Age age(Timestamp at) {
+        return new Age(Timestamps.instant(at), now);
     }
 
     /** The failures of one service. */

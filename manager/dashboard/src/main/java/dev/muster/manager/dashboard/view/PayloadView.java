@@ -4,13 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Service;
-import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ObjectKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,7 +32,7 @@ public record PayloadView(
         boolean cut,
         List<LineDifference.Line> difference,
         List<Version> versions,
-        List<ServiceView.Fact> facts)
+        List<Fact> facts)
         implements PageView {
     private static final int MAX_BYTES = 100_000;
 
@@ -62,9 +61,7 @@ public record PayloadView(
                         payload.name()),
                 word,
                 payload.name(),
-                Map.of(
-                        "id", payload.id(),
-                        "version", Long.toString(payload.meta().getVersion())),
+                FormFields.of(payload.id(), payload.meta()),
                 users,
                 restarts(state, payload, earlier),
                 text,
@@ -75,7 +72,7 @@ public record PayloadView(
                 Stream.concat(Stream.of(payload), earlier.stream())
                         .map(version -> new Version(
                                 Math.max(1, version.version()),
-                                new Age(Timestamps.instant(version.meta().getCreatedAt()), model.now()),
+                                model.age(version.meta().getCreatedAt()),
                                 UsedBy.of(state, version.key())))
                         .toList(),
                 facts(payload, text));
@@ -95,8 +92,8 @@ public record PayloadView(
                 .flatMap(version -> state.servicesUsing(version.key()).values().stream()
                         .filter(service -> !service.getPendingDelete() && follows(service, version)))
                 .map(UsedBy::name)
-                .collect(Collectors.toCollection(TreeSet::new))
-                .stream()
+                .distinct()
+                .sorted()
                 .toList();
     }
 
@@ -112,23 +109,19 @@ public record PayloadView(
                 .anyMatch(name -> !Names.isEarlierVersion(name));
     }
 
-    private static List<ServiceView.Fact> facts(Payload payload, String text) {
+    private static List<Fact> facts(Payload payload, String text) {
         boolean config = payload.kind() == Kind.KIND_CONFIG;
-        return Stream.of(
-                        new ServiceView.Fact("id", payload.id()),
-                        new ServiceView.Fact(
-                                "size", config ? Words.bytes(payload.data().size()) : ""),
-                        new ServiceView.Fact("content", config && text.isEmpty() ? "no text" : ""),
-                        new ServiceView.Fact(
-                                "stack", payload.annotations().getLabelsOrDefault("com.docker.stack.namespace", "")),
-                        new ServiceView.Fact(
-                                "labels",
-                                payload.annotations().getLabelsMap().entrySet().stream()
-                                        .filter(label -> !label.getKey().startsWith("com.docker.stack."))
-                                        .map(label -> label.getKey() + "=" + label.getValue())
-                                        .sorted()
-                                        .collect(Collectors.joining(", "))))
-                .filter(fact -> !fact.value().isBlank())
-                .toList();
+        String labels = payload.annotations().getLabelsMap().entrySet().stream()
+                .filter(label -> !label.getKey().startsWith("com.docker.stack."))
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return new Facts()
+                .add("id", payload.id())
+                .add("size", config ? Words.bytes(payload.data().size()) : "")
+                .add("content", config && text.isEmpty() ? "no text" : "")
+                .add("stack", Stacks.of(payload.annotations()))
+                .add("labels", labels)
+                .list();
     }
 }

@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Kind;
-import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ObjectKey;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +20,7 @@ public record PayloadsView(Summary summary, String word, Page<Row> payloads) imp
         List<Row> rows = Payload.all(model.state(), kind)
                 .map(payload -> new Row(
                         payload.name(),
-                        new Age(Timestamps.instant(payload.meta().getCreatedAt()), model.now()),
+                        model.age(payload.meta().getCreatedAt()),
                         Math.max(1, payload.version()),
                         payload.users(model.state())))
                 .sorted(Comparator.comparing(Row::name))

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
  * The query parameters of an address. They determine everything that a page shows, so that users can share addresses.
  */
 public record Query(SortedMap<String, String> values) {
-    public static final Query NONE = new Query(new TreeMap<>());
 
     /** Empty if it is not there. */
     public String text(String name) {

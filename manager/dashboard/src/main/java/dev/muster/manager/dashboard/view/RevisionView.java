@@ -2,11 +2,9 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Service;
 import dev.muster.api.ServiceVersion;
-import dev.muster.api.Timestamps;
 import dev.muster.manager.control.service.ServiceHistory;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A revision of a service. Pure.
@@ -28,14 +26,13 @@ public record RevisionView(
     }
 
     private static RevisionView of(PageModel model, Service service, ServiceVersion version) {
-        Map<String, String> back = new TreeMap<>(ServiceView.fields(service));
-        back.put("revision", Long.toString(version.getRevision()));
+
         return new RevisionView(
                 version.getRevision(),
                 version.getCurrent(),
-                new Age(Timestamps.instant(version.getCreatedAt()), model.now()),
+                model.age(version.getCreatedAt()),
                 version.getActor().getName(),
                 version.getChangesList().stream().map(PlanView::field).toList(),
-                back);
+                FormFields.with(ServiceView.fields(service), "revision", Long.toString(version.getRevision())));
     }
 }

@@ -201,7 +201,7 @@ public record ServiceHealth(
                         .flatMap(node -> NodeProblems.of(node, slot.task()).stream()
                                 .map(problem -> new Trouble(
                                         Timestamps.instant(node.getMeta().getUpdatedAt()),
-                                        "on " + node.getDescription().getHostname() + ": " + problem))))
+                                        "on " + Nodes.name(node) + ": " + problem))))
                 .findFirst();
     }
 

@@ -40,8 +40,6 @@ public record ServiceView(
     private static final int MAX_SLOTS = 100;
     private static final Duration SHOWN = Duration.ofMinutes(15);
 
-    public record Fact(String name, String value) {}
-
     /**
      * Empty if there is no such service.
      *
@@ -74,7 +72,7 @@ public record ServiceView(
         return new ServiceView(
                 ServiceSummaries.of(health, update.map(UpdateView::risk).orElse("")),
                 health,
-                service.getSpec().getAnnotations().getLabelsOrDefault(Stacks.LABEL, ""),
+                Stacks.of(service.getSpec().getAnnotations()),
                 fields(service),
                 previous(service),
                 Diagnosis.of(model, service, health),
@@ -108,11 +106,7 @@ public record ServiceView(
                 : Words.count(replicas, "task", "tasks");
     }
 
-    static Map<String, String> fields(Service service) {
-        return Map.of(
-                "id",
-                service.getId(),
-                "version",
-                Long.toString(service.getMeta().getVersion()));
+    public static Map<String, String> fields(Service service) {
+        return FormFields.of(service.getId(), service.getMeta());
     }
 }

@@ -1,8 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.LetterCase;
-import dev.muster.api.PortAddresses;
-import dev.muster.api.PortConfig;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
@@ -45,7 +43,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
             String ports,
             String progress,
             Failures failures,
-            Age failed,
+
             Map<String, String> fields,
             long replicas) {}
 
@@ -147,29 +145,22 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
         String status = health.status()
                 + (Mode.of(service).job() ? " (job)" : service.getSpec().hasGlobal() ? " (global)" : "");
         String image = service.getSpec().getTask().getContainer().getImage();
-        Failures failures = model.failures(health.id());
+
         return new Row(
                 health,
                 Stacks.of(service.getSpec().getAnnotations()),
                 status,
                 Images.name(image),
                 image,
-                ports(service.getEndpoint().getPortsList()),
+                Words.join(service.getEndpoint().getPortsList(), Definition::portText),
                 health.updating()
                         ? UpdateView.of(model, service)
                                 .map(UpdateView::progress)
                                 .orElse("")
                         : "",
-                failures,
-                new Age(failures.last(), model.now()),
+                model.failures(health.id()),
                 ServiceView.fields(service),
                 Replicas.isReplicated(service.getSpec()) ? Replicas.of(service.getSpec()) : -1);
-    }
-
-    static String ports(List<PortConfig> ports) {
-        return ports.stream()
-                .map(port -> PortAddresses.prefix(port) + port.getPublishedPort() + " → " + port.getTargetPort())
-                .collect(Collectors.joining(", "));
     }
 
     static Summary summary(List<ServiceHealth> all) {

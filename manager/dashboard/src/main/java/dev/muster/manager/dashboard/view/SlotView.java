@@ -61,7 +61,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 former.stream()
                         .limit(MAX_FORMER)
                         .map(task -> new Former(
-                                new Age(Timestamps.instant(task.getStatus().getTimestamp()), model.now()),
+                                model.age(task.getStatus().getTimestamp()),
                                 ExitTexts.how(state, task),
                                 where(state, task)))
                         .toList(),
@@ -94,7 +94,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                         .map(network -> network.getAddress().replaceFirst("/.*", ""))
                         .findFirst()
                         .orElse(""),
-                new Age(Timestamps.instant(status.getTimestamp()), model.now()),
+                model.age(status.getTimestamp()),
                 usage.map(use -> use.cpuPercent() + " %").orElse("–"),
                 usage.map(use -> Words.bytes(use.memoryBytes())).orElse("–"));
     }
@@ -141,8 +141,6 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
     }
 
     static String hostname(ClusterState state, String nodeId) {
-        return state.node(nodeId)
-                .map(node -> node.getDescription().getHostname())
-                .orElse(nodeId);
+        return state.node(nodeId).map(Nodes::name).orElse(nodeId);
     }
 }

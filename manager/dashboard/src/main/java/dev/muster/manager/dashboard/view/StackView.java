@@ -64,7 +64,7 @@ public record StackView(
                 services,
                 others,
                 record.map(stack -> new Deployed(
-                        new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), model.now()),
+                        model.age(stack.getMeta().getUpdatedAt()),
                         stack.getActor().getName(),
                         reads ? stack.getFilesList() : List.of())),
                 record.map(stack -> changed(state, stack, health)).orElse(List.of()),
@@ -119,10 +119,10 @@ public record StackView(
     /** Describes what a removal deletes. */
     private static String removalText(List<ServiceHealth> services, List<Resource> others) {
         List<String> parts = new ArrayList<>();
-        long tasks = services.stream().mapToLong(ServiceHealth::running).sum();
+
         if (!services.isEmpty()) {
             parts.add(Words.count(services.size(), "service", "services") + " with "
-                    + Words.count(tasks, "running task", "running tasks"));
+                    + Words.count(running(services), "running task", "running tasks"));
         }
         for (String kind : List.of("network", "secret", "config")) {
             long count = others.stream()
@@ -133,6 +133,10 @@ public record StackView(
             }
         }
         return parts.isEmpty() ? "Nothing of it is left but its file." : Words.list(parts) + " go. Volumes stay.";
+    }
+
+    private static long running(List<ServiceHealth> services) {
+        return services.stream().mapToLong(ServiceHealth::running).sum();
     }
 
     static Summary summary(String name, List<ServiceHealth> services) {
@@ -161,12 +165,7 @@ public record StackView(
                         Mark.OK,
                         name + " is healthy.",
                         Words.count(services.size(), "service", "services") + ", "
-                                + Words.count(
-                                        services.stream()
-                                                .mapToLong(ServiceHealth::running)
-                                                .sum(),
-                                        "task",
-                                        "tasks")
+                                + Words.count(running(services), "task", "tasks")
                                 + ".",
                         name);
         };

@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Stack;
-import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +55,7 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
                 services.size(),
                 services.stream().mapToLong(ServiceHealth::running).sum(),
                 services.stream().mapToLong(ServiceHealth::desired).sum(),
-                record.map(stack -> new Age(Timestamps.instant(stack.getMeta().getUpdatedAt()), model.now())),
+                record.map(stack -> model.age(stack.getMeta().getUpdatedAt())),
                 record.map(stack -> stack.getActor().getName()).orElse(""));
     }
 

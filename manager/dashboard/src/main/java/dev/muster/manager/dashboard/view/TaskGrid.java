@@ -2,29 +2,25 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
-import dev.muster.api.NodeUsage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
-import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.usage.UsageView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The overview of a small cluster: a row for each service, a column for each node, and a mark for each task. Problems
  * come first.
  *
- * @param total the usage of all nodes, in percent; empty if not known
+ * @param total the usage of all nodes
  * @param more services that have no row
  */
-public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total, int more) {
+public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, int more) {
     /** With more nodes, {@link NodeColumns} are more useful. */
     static final int MAX_NODES = 12;
 
@@ -59,7 +55,7 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
                 .sorted(Comparator.comparing((Node node) -> node.getStatus().getState() != NodeState.NODE_READY)
                         .thenComparing(node -> !node.getManagerStatus().getLeader())
                         .thenComparing(node -> !node.hasManagerStatus())
-                        .thenComparing(node -> node.getDescription().getHostname()))
+                        .thenComparing(Nodes::name))
                 .toList();
         List<Row> rows = model.services().stream()
                 .sorted(Comparator.comparing(service -> !service.name().equals(highlighted)))
@@ -69,7 +65,7 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
         return new TaskGrid(
                 nodes.stream().map(node -> column(model, node)).toList(),
                 rows,
-                total(model.usage(), nodes),
+                Meter.total(model.usage(), nodes),
                 Math.max(0, model.services().size() - MAX_ROWS));
     }
 
@@ -106,11 +102,11 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
 
     private static Column column(PageModel model, Node node) {
         boolean down = node.getStatus().getState() == NodeState.NODE_DOWN;
-        String since = new Age(Timestamps.instant(node.getStatus().getSince()), model.now()).minute();
+        String since = model.age(node.getStatus().getSince()).minute();
 
         return new Column(
                 node.getId(),
-                node.getDescription().getHostname(),
+                Nodes.name(node),
                 role(node),
                 Nodes.mark(node),
                 Nodes.status(node),
@@ -134,26 +130,6 @@ public record TaskGrid(List<Column> columns, List<Row> rows, List<String> total,
             return ", " + Words.count(left, "task has", "tasks have") + " not moved";
         }
         return replaced.getOrDefault(true, 0L) > 0 ? ", its tasks moved" : "";
-    }
-
-    private static List<String> total(UsageView usage, List<Node> nodes) {
-        long[] used = new long[3];
-        long[] has = new long[3];
-        for (Node node : nodes) {
-            NodeUsage uses = usage.node(node.getId()).orElse(NodeUsage.getDefaultInstance());
-            if (uses.getMemoryKib() > 0) {
-                var resources = node.getDescription().getResources();
-                used[0] += uses.getCpuPercent() * 10_000_000L;
-                has[0] += resources.getNanoCpus();
-                used[1] += uses.getMemoryKib() * 1024;
-                has[1] += resources.getMemoryBytes();
-                used[2] += uses.getDiskMib();
-                has[2] += uses.getDiskSizeMib();
-            }
-        }
-        return IntStream.range(0, used.length)
-                .mapToObj(i -> has[i] == 0 ? "" : Integer.toString(Meter.percent(used[i], has[i])))
-                .toList();
     }
 
     static String role(Node node) {

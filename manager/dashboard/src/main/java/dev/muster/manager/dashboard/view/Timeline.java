@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
+import com.google.protobuf.Timestamp;
+import dev.muster.api.Actor;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
 import dev.muster.api.Scaling;
@@ -45,6 +47,11 @@ public record Timeline(List<Event> events) {
      */
     private record Occurrence(
             Instant at, Mark mark, String who, String what, String several, String more, boolean revision, long times) {
+        /** An event of the service itself. */
+        Occurrence(Timestamp at, Mark mark, String what, boolean revision) {
+            this(Timestamps.instant(at), mark, "", what, "", "", revision, 1);
+        }
+
         /** The key for merging: failures are merged per slot, other events across slots. */
         String alike() {
             return mark == Mark.BAD ? who + " " + what : what;
@@ -115,23 +122,17 @@ public record Timeline(List<Event> events) {
     }
 
     private static Occurrence occurrence(ServiceRevision revision) {
-        String by = revision.getActor().getName();
-        return new Occurrence(
-                Timestamps.instant(revision.getMeta().getCreatedAt()),
-                Mark.NOT,
-                "",
-                "Revision " + revision.getRevision() + (by.isEmpty() ? "" : ", by " + by),
-                "",
-                "",
-                true,
-                1);
+        String what = "Revision " + revision.getRevision() + by(revision.getActor());
+        return new Occurrence(revision.getMeta().getCreatedAt(), Mark.NOT, what, true);
     }
 
     private static Occurrence occurrence(Scaling scaling) {
-        String by = scaling.getActor().getName();
-        String what =
-                "Scaled from " + scaling.getBefore() + " to " + scaling.getAfter() + (by.isEmpty() ? "" : ", by " + by);
-        return new Occurrence(Timestamps.instant(scaling.getAt()), Mark.NOT, "", what, "", "", false, 1);
+        String what = "Scaled from " + scaling.getBefore() + " to " + scaling.getAfter() + by(scaling.getActor());
+        return new Occurrence(scaling.getAt(), Mark.NOT, what, false);
+    }
+
+    private static String by(Actor actor) {
+        return actor.getName().isEmpty() ? "" : ", by " + actor.getName();
     }
 
     private static boolean isAbout(Service service, AuditEntry entry) {
@@ -149,36 +150,15 @@ public record Timeline(List<Event> events) {
             case "ShowValue" -> "The value of " + entry.getResult() + " was shown";
             default -> entry.getAction();
         };
-        return new Occurrence(
-                Timestamps.instant(entry.getMeta().getCreatedAt()),
-                Mark.NOT,
-                "",
-                what
-                        + (entry.getActor().getName().isEmpty()
-                                ? ""
-                                : ", by " + entry.getActor().getName()),
-                "",
-                "",
-                false,
-                1);
+        return new Occurrence(entry.getMeta().getCreatedAt(), Mark.NOT, what + by(entry.getActor()), false);
     }
 
     private static void update(Service service, List<Occurrence> all) {
         UpdateStatus status = service.getUpdateStatus();
         switch (status.getState()) {
             case COMPLETED, ROLLBACK_COMPLETED ->
-                all.add(new Occurrence(
-                        Timestamps.instant(status.getCompletedAt()),
-                        Mark.OK,
-                        "",
-                        Words.begun(status.getMessage()),
-                        "",
-                        "",
-                        false,
-                        1));
-            case ROLLBACK_STARTED ->
-                all.add(new Occurrence(
-                        Timestamps.instant(status.getStartedAt()), Mark.RUN, "", "Rollback began", "", "", false, 1));
+                all.add(new Occurrence(status.getCompletedAt(), Mark.OK, Words.begun(status.getMessage()), false));
+            case ROLLBACK_STARTED -> all.add(new Occurrence(status.getStartedAt(), Mark.RUN, "Rollback began", false));
             case UNKNOWN, UPDATING, PAUSED, ROLLBACK_PAUSED, UNRECOGNIZED -> {}
         }
     }

@@ -72,7 +72,7 @@ public record UpdateView(
         UpdateConfig config = back
                 ? (spec.hasRollback() ? spec.getRollback() : DEFAULT)
                 : (spec.hasUpdate() ? spec.getUpdate() : DEFAULT);
-        var age = new Age(Timestamps.instant(status.getStartedAt()), model.now());
+        var age = model.age(status.getStartedAt());
         return Optional.of(new UpdateView(
                 noun(service),
                 "since " + age.clock() + by(state, service),

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -76,14 +77,13 @@ public record UsageCharts(List<Chart> charts, int left) {
                 all.size() - drawn.size());
     }
 
-    /** Formats a value with its unit. */
-    @FunctionalInterface
-    private interface Unit {
-        String text(long value);
-    }
-
     private static Chart chart(
-            String title, List<Series> all, Instant now, ToLongFunction<TaskPoint> value, long limit, Unit unit) {
+            String title,
+            List<Series> all,
+            Instant now,
+            ToLongFunction<TaskPoint> value,
+            long limit,
+            LongFunction<String> unit) {
         long most = Math.max(
                 1, all.stream().mapToLong(series -> series.most(value)).max().orElse(1));
         boolean near = limit > 0 && limit <= most * 3;
@@ -101,10 +101,10 @@ public record UsageCharts(List<Chart> charts, int left) {
                 .orElse(0);
         return new Chart(
                 title,
-                unit.text(latest),
-                unit.text(top),
+                unit.apply(latest),
+                unit.apply(top),
                 near ? y(limit, top) : -1,
-                limit > 0 ? "limit " + unit.text(limit) : "",
+                limit > 0 ? "limit " + unit.apply(limit) : "",
                 lines);
     }
 

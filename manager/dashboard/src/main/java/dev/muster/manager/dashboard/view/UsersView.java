@@ -1,6 +1,5 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.Timestamps;
 import dev.muster.api.User;
 import java.util.Comparator;
 import java.util.List;
@@ -36,9 +35,7 @@ public record UsersView(Summary summary, Page<Row> users) implements PageView {
         return new Row(
                 user.getName(),
                 user.getRole(),
-                user.hasLastLogin()
-                        ? Optional.of(new Age(Timestamps.instant(user.getLastLogin()), model.now()))
-                        : Optional.empty(),
-                new Age(Timestamps.instant(user.getMeta().getCreatedAt()), model.now()));
+                user.hasLastLogin() ? Optional.of(model.age(user.getLastLogin())) : Optional.empty(),
+                model.age(user.getMeta().getCreatedAt()));
     }
 }

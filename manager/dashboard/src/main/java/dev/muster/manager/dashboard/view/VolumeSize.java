@@ -2,12 +2,13 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.NodeVolume;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.dashboard.view.Facts.Fact;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A node's report about one of its volumes. Pure. */
-public record VolumeSize(String sentence, List<ServiceView.Fact> facts) {
+public record VolumeSize(String sentence, List<Fact> facts) {
 
     /** Describes a node's report; {@code found} is empty if the node has no such volume. */
     public static VolumeSize of(String name, String host, List<NodeVolume> found) {
@@ -16,12 +17,12 @@ public record VolumeSize(String sentence, List<ServiceView.Fact> facts) {
         }
         NodeVolume volume = found.getFirst();
         Instant created = Timestamps.instant(volume.getCreatedAt());
-        var facts = new ArrayList<ServiceView.Fact>();
-        facts.add(new ServiceView.Fact("driver", volume.getDriver()));
-        volume.getOptionsMap().forEach((option, value) -> facts.add(new ServiceView.Fact(option, value)));
-        facts.add(new ServiceView.Fact("directory", volume.getMountpoint()));
-        facts.add(new ServiceView.Fact("created", new Age(created, created).exact()));
-        facts.add(new ServiceView.Fact("used by", Words.count(volume.getTasksCount(), "task", "tasks")));
+        var facts = new ArrayList<Fact>();
+        facts.add(new Fact("driver", volume.getDriver()));
+        volume.getOptionsMap().forEach((option, value) -> facts.add(new Fact(option, value)));
+        facts.add(new Fact("directory", volume.getMountpoint()));
+        facts.add(new Fact("created", new Age(created, created).exact()));
+        facts.add(new Fact("used by", Words.count(volume.getTasksCount(), "task", "tasks")));
         return new VolumeSize(
                 name + " on " + host
                         + (volume.hasBytes()

@@ -1,7 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Mount;
-import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
@@ -123,10 +122,8 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
         return Stream.concat(state.nodesWithVolume(name).stream(), use.nodes().stream())
                 .distinct()
                 .flatMap(id -> state.node(id).stream())
-                .sorted(Comparator.comparing(
-                        (Node node) -> node.getDescription().getHostname()))
-                .map(node -> new Location(
-                        node.getId(), node.getDescription().getHostname(), Nodes.mark(node), Nodes.status(node)))
+                .sorted(Comparator.comparing(Nodes::name))
+                .map(node -> new Location(node.getId(), Nodes.name(node), Nodes.mark(node), Nodes.status(node)))
                 .toList();
     }
 

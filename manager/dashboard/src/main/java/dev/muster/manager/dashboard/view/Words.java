@@ -4,7 +4,9 @@ import dev.muster.api.LetterCase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Small functions that format English text. */
 final class Words {
@@ -58,6 +60,11 @@ final class Words {
     /** With a capital first letter. */
     static String begun(String text) {
         return text.isEmpty() ? text : LetterCase.upper(text.substring(0, 1)) + text.substring(1);
+    }
+
+    /** {@code a, b, c}. */
+    static <T> String join(List<T> items, Function<T, String> text) {
+        return items.stream().map(text).collect(Collectors.joining(", "));
     }
 
     /** {@code a, b and c}. */

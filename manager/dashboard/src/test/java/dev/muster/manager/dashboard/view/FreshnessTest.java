@@ -41,7 +41,7 @@ class FreshnessTest {
 
     @Test
     void withALeaderThereIsNothingToSayAndTheOthersAreKnown() {
-        assertThat(Freshness.of(cluster.state(), Contact.led("a"), SINCE))
+        assertThat(Freshness.of(cluster.state(), Contacts.withLeader("a"), SINCE))
                 .satisfies(well -> assertThat(well.sentence()).isEmpty())
                 .satisfies(well -> assertThat(well.closed()).isFalse())
                 .satisfies(well -> assertThat(well.others()).containsExactly(new Peer("host-b", "https://b:9377")));

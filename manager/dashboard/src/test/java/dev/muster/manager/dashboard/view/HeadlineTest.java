@@ -17,6 +17,7 @@ import dev.muster.manager.simulation.ToyAgents.Behaviour;
 import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The pages never say that all is well when it is not. */
 class HeadlineTest {
+    private static final Query NO_QUERY = new Query(new TreeMap<>());
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final Simulation cluster = new Simulation(1);
@@ -40,7 +42,7 @@ class HeadlineTest {
     }
 
     private Overview overview() {
-        return Overview.of(model(), Query.NONE);
+        return Overview.of(model(), NO_QUERY);
     }
 
     private ServiceView web() {
@@ -54,8 +56,8 @@ class HeadlineTest {
 
     private void everyListSays(String sentence) {
         assertThat(overview().summary().sentence()).isEqualTo(sentence);
-        assertThat(ServicesView.of(model(), Query.NONE).summary().sentence()).isEqualTo(sentence);
-        assertThat(StacksView.of(model(), Query.NONE).summary().sentence()).isEqualTo(sentence);
+        assertThat(ServicesView.of(model(), NO_QUERY).summary().sentence()).isEqualTo(sentence);
+        assertThat(StacksView.of(model(), NO_QUERY).summary().sentence()).isEqualTo(sentence);
         assertThat(StackView.of(model(), "shop", true).orElseThrow().summary().sentence())
                 .isEqualTo(sentence);
     }
@@ -144,7 +146,7 @@ class HeadlineTest {
         everyListSays("web is starting: 0 of 3 running.");
         cluster.run(MINUTE);
         everyListSays("web is starting: 0 of 3 running.");
-        assertThat(ServicesView.of(model(), Query.NONE)
+        assertThat(ServicesView.of(model(), NO_QUERY)
                         .services()
                         .rows()
                         .getFirst()

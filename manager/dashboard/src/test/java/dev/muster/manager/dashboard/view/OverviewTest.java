@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the overview takes from the state. */
 class OverviewTest {
+    private static final Query NO_QUERY = new Query(new TreeMap<>());
     private final Simulation cluster = new Simulation(1);
 
     private PageModel model() {
@@ -40,7 +41,7 @@ class OverviewTest {
         }
         cluster.nodeState("node1", NodeState.NODE_DOWN);
         cluster.nodeState("node2", NodeState.NODE_DOWN);
-        assertThat(Overview.of(model(), Query.NONE).summary().sentence())
+        assertThat(Overview.of(model(), NO_QUERY).summary().sentence())
                 .isEqualTo("2 of 8 nodes are down, all of them in rack c3.");
     }
 
@@ -52,7 +53,7 @@ class OverviewTest {
             return node;
         });
 
-        var overview = Overview.of(model(), Query.NONE);
+        var overview = Overview.of(model(), NO_QUERY);
 
         assertThat(overview.summary().sentence()).isEqualTo("node2 cannot apply what it was given.");
         assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
@@ -67,10 +68,9 @@ class OverviewTest {
         cluster.run(Duration.ofSeconds(10));
 
         closePort(0);
-        assertThat(Overview.of(model(), Query.NONE).summary().more())
-                .isEqualTo("Every published port is still served.");
+        assertThat(Overview.of(model(), NO_QUERY).summary().more()).isEqualTo("Every published port is still served.");
         closePort(1);
-        assertThat(Overview.of(model(), Query.NONE).summary().more())
+        assertThat(Overview.of(model(), NO_QUERY).summary().more())
                 .isEqualTo("Nobody answers at a published port of wp.");
     }
 

@@ -9,10 +9,12 @@ import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The opening sentences of the pages. */
 class SentencesTest {
+    private static final Query NO_QUERY = new Query(new TreeMap<>());
     private final Simulation cluster = new Simulation(1);
 
     private PageModel model() {
@@ -20,7 +22,7 @@ class SentencesTest {
     }
 
     private String text() {
-        var summary = Overview.of(model(), Query.NONE).summary();
+        var summary = Overview.of(model(), NO_QUERY).summary();
         return (summary.mark().css() + ": " + summary.sentence() + " " + summary.more()).strip();
     }
 
@@ -45,7 +47,7 @@ class SentencesTest {
         cluster.create(Specs.constrained(Specs.replicated("database", 1), "node.labels.type==ssd"));
         cluster.run(Duration.ofSeconds(10));
         assertThat(text()).isEqualTo("bad: database has 0 of 1 running.");
-        assertThat(Overview.of(model(), Query.NONE).problems())
+        assertThat(Overview.of(model(), NO_QUERY).problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.reason()).contains("node.labels.type==ssd"));
         assertThat(ServiceView.of(model(), "database", _ -> Map.of())
@@ -66,7 +68,7 @@ class SentencesTest {
         });
         cluster.run(Duration.ofSeconds(10));
         var model = PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
-        assertThat(NodesView.of(model, Query.NONE).summary().sentence())
+        assertThat(NodesView.of(model, NO_QUERY).summary().sentence())
                 .startsWith("2 of 3 nodes are ready. node2 is down since ");
         assertThat(cluster.tasks("web").stream()
                         .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
