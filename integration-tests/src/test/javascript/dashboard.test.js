@@ -88,7 +88,7 @@ test("the overview says what is wrong, and why", async () => {
 
 test("a failing service shows the last lines of its task", async () => {
   await open("/services/crash");
-  await page.locator("#why").getByText("PAYMENTS_URL is not set").first().waitFor();
+  await page.locator("#last-lines").getByText("PAYMENTS_URL is not set").first().waitFor();
 });
 
 test("a service is scaled by keyboard alone, and the page follows", async () => {
@@ -179,7 +179,7 @@ test("scaling to 0 asks first, and the label of the rollback follows while it ha
   await page.getByText("Scaled from 1 to 0").waitFor();
   await page.getByRole("button", { name: "Roll back to 1 task…" }).click();
   await page.getByRole("button", { name: "Roll back", exact: true }).click();
-  await page.locator("#ask-back:focus", { hasText: "Roll back to 0 tasks…" }).waitFor();
+  await page.locator("#open-back:focus", { hasText: "Roll back to 0 tasks…" }).waitFor();
 });
 
 test("services are found by their state, and several are restarted at once", async () => {
@@ -208,8 +208,8 @@ test("a shell opens in a container, and ends with its window", async () => {
 
 test("logs of all tasks are read together, as they come", async () => {
   await open("/logs?service=web");
-  await page.locator("#log .who", { hasText: "web.1" }).first().waitFor();
-  await page.locator("#log .who", { hasText: "web.3" }).first().waitFor();
+  await page.locator("#log .task", { hasText: "web.1" }).first().waitFor();
+  await page.locator("#log .task", { hasText: "web.3" }).first().waitFor();
   const lines = await page.locator("#log li").count();
   await page.waitForFunction((before) => document.querySelectorAll("#log li").length > before, lines);
 });
@@ -311,7 +311,7 @@ test("who scrolls up reads older lines, each once and in order, and goes on at t
       .evaluate(
         (list, name) =>
           [...list.querySelectorAll("[data-place]")]
-            .filter((line) => line.querySelector(".who")?.textContent === name)
+            .filter((line) => line.querySelector(".task")?.textContent === name)
             .map((line) => line.lastElementChild?.textContent),
         task,
       );
@@ -368,10 +368,10 @@ test("eight tabs that are open at once all follow the cluster", async () => {
   const tabs = await Promise.all(Array.from({ length: 8 }, () => context.newPage()));
   await Promise.all(tabs.map((tab) => tab.goto(`${site}/`)));
   await Promise.all(tabs.map((tab) => tab.waitForSelector("#live")));
-  const times = await Promise.all(tabs.map((tab) => tab.locator(".now time").getAttribute("datetime")));
+  const times = await Promise.all(tabs.map((tab) => tab.locator(".clock time").getAttribute("datetime")));
   await Promise.all(
     tabs.map((tab, i) =>
-      tab.waitForFunction((time) => document.querySelector(".now time")?.getAttribute("datetime") !== time, times[i]),
+      tab.waitForFunction((time) => document.querySelector(".clock time")?.getAttribute("datetime") !== time, times[i]),
     ),
   );
   await Promise.all(tabs.map((tab) => tab.close()));

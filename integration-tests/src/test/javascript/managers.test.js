@@ -19,8 +19,8 @@ let page;
 const next = (step) => appendFileSync(process.env.STEPS ?? "", `${step}\n`);
 
 /** @param {string} text */
-const says = (text) => page.locator("#standing").getByText(text).waitFor();
-const saysNothing = () => page.locator("#standing").waitFor({ state: "hidden" });
+const says = (text) => page.locator("#banner").getByText(text).waitFor();
+const saysNothing = () => page.locator("#banner").waitFor({ state: "hidden" });
 
 before(async () => {
   browser = await chromium.launch({
@@ -43,7 +43,7 @@ test("a change of leader is over by itself, and then changes work", async () => 
   await page.getByRole("spinbutton").fill("2");
   // Until another one leads, the button may wait too.
   await page.getByRole("button", { name: "Scale", exact: true }).click();
-  await page.locator(".toast:not([hidden]), dialog .wrong:not([hidden])").first().waitFor();
+  await page.locator(".toast:not([hidden]), dialog .error:not([hidden])").first().waitFor();
   assert.match(await page.locator("body").innerText(), /web is to have 2 tasks\./);
 });
 
@@ -57,18 +57,18 @@ test("without a majority it says since when, where else to look, and that nothin
   await page.getByRole("heading", { name: "1 of 3 managers answers." }).waitFor();
   assert.equal(await page.getByRole("row", { name: /does not answer/ }).count(), 2);
   await page.goBack();
-  const other = page.locator("#standing a").first();
+  const other = page.locator("#banner a").first();
   assert.match((await other.getAttribute("href")) ?? "", /^https:\/\/.*:9377$/);
   next("start both");
   await saysNothing();
-  await page.locator("#ask-scale:not([disabled])").waitFor();
+  await page.locator("#open-scale:not([disabled])").waitFor();
 });
 
 test("when its own manager is gone the page stays, names the others, and goes on when it is back", async () => {
   next("kill this one");
   await says("This manager has not answered since");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isVisible());
-  assert.ok((await page.locator("#standing a").count()) > 0);
+  assert.ok((await page.locator("#banner a").count()) > 0);
   next("start this one");
   await saysNothing();
   await page.locator("#live", { hasText: /^live$/ }).waitFor();

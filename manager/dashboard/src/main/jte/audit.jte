@@ -3,10 +3,10 @@
 @param Frame frame
 @param AuditView view
 @template.frame(frame = frame, content = @`
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Audit", note = "newest first")
     <div class="stack">
-      <form class="bar-f" role="search" data-query>
+      <form class="toolbar" role="search" data-query>
         <input type="search" name="actor" value="${view.filters().get("actor")}" placeholder="who" aria-label="Who"
                list="people" size="10">
         <input type="search" name="address" value="${view.filters().get("address")}" placeholder="from"
@@ -22,16 +22,16 @@
         @template.suggestions(id = "actions", values = view.actions())
       </form>
       @if(view.entries().rows().isEmpty())
-        <p class="soft">Nothing matches. <a href="/audit">Show all</a></p>
+        <p class="muted">Nothing matches. <a href="/audit">Show all</a></p>
       @else
         @template.auditEntries(entries = view.entries().rows())
       @endif
       @if(view.entries().number() > 1 || view.entries().hasNext())
-        <p class="acts">
+        <p class="actions">
           @if(view.entries().number() > 1)
             <a class="btn" href="${view.link(view.entries().number() - 1)}">Later</a>
           @endif
-          <span class="soft">page ${view.entries().number()}, ${view.entries().found()} entries</span>
+          <span class="muted">page ${view.entries().number()}, ${view.entries().found()} entries</span>
           @if(view.entries().hasNext())
             <a class="btn" href="${view.link(view.entries().number() + 1)}">Earlier</a>
           @endif

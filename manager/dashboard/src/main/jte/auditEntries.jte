@@ -1,7 +1,7 @@
 @import dev.muster.manager.dashboard.view.AuditView
 @import java.util.List
 @param List<AuditView.Entry> entries
-<table class="fold">
+<table class="responsive">
   <thead>
     <tr>
       <th>Time</th>
@@ -15,18 +15,18 @@
   <tbody>
     @for(var entry : entries)
       <tr>
-        <td class="one">
+        <td class="nowrap">
           <time datetime="${entry.at().exact()}" title="${entry.at().text()} ago">${entry.at().clock()}</time>
         </td>
-        <td data-l="Who">${entry.who()}</td>
-        <td class="mono less">${entry.from()}</td>
-        <td data-l="Did">${entry.did()}</td>
+        <td data-label="Who">${entry.who()}</td>
+        <td class="mono secondary">${entry.from()}</td>
+        <td data-label="Did">${entry.did()}</td>
         @if(entry.detail().isEmpty())
           <td class="wide">${entry.to()}</td>
         @else
-          <td class="wide">${entry.to()} <span class="soft">${entry.detail()}</span></td>
+          <td class="wide">${entry.to()} <span class="muted">${entry.detail()}</span></td>
         @endif
-        <td class="${entry.result().equals("done") ? "soft less" : null}">${entry.result()}</td>
+        <td class="${entry.result().equals("done") ? "muted secondary" : null}">${entry.result()}</td>
       </tr>
     @endfor
   </tbody>

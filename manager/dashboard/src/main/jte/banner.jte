@@ -1,8 +1,8 @@
 @import dev.muster.manager.dashboard.view.Freshness
 @param Freshness freshness
-<aside class="standing" id="standing" data-closed="${freshness.closed()}" aria-label="Managers"
+<aside class="banner" id="banner" data-read-only="${freshness.readOnly()}" aria-label="Managers"
        hidden="${freshness.sentence().isEmpty()}">
-  <i class="m ${freshness.mark().css()}"></i>
+  <i class="mark ${freshness.mark().css()}"></i>
   <div>
     <p role="status"><b>${freshness.sentence()}</b> <span>${freshness.more()}</span></p>
     @if(!freshness.others().isEmpty())

@@ -1,9 +1,9 @@
 @import dev.muster.manager.dashboard.view.Meter
 @param Meter meter
-<rect class="t" width="100%" height="4"/>
+<rect class="track" width="100%" height="4"/>
 @if(meter.known())
   <rect width="${meter.used()}%" height="4"/>
 @endif
 @if(meter.reserved() > 0)
-  <rect class="r" x="${meter.reserved()}%" y="-2" width="1.5" height="8"/>
+  <rect class="reserved" x="${meter.reserved()}%" y="-2" width="1.5" height="8"/>
 @endif

@@ -4,9 +4,9 @@
   <figcaption>
     ${chart.title()} <b>${chart.now()}</b>
     @if(!chart.limitText().isEmpty())
-      <span class="soft">${chart.limitText()}</span>
+      <span class="muted">${chart.limitText()}</span>
     @endif
-    <span class="soft">${chart.top()}</span>
+    <span class="muted">${chart.top()}</span>
   </figcaption>
   <svg class="chart" viewBox="0 0 450 80" preserveAspectRatio="none" role="img"
        aria-label="${chart.title()} of each task in the last 15 minutes, ${chart.now()} at most now">
@@ -14,12 +14,12 @@
       <line class="limit" x1="0" x2="450" y1="${chart.limit()}" y2="${chart.limit()}"/>
     @endif
     @for(var line : chart.lines())
-      <polyline class="${line.ended() ? "gone" : null}" points="${line.points()}">
+      <polyline class="${line.ended() ? "inactive" : null}" points="${line.points()}">
         <title>${line.name()}</title>
       </polyline>
     @endfor
   </svg>
-  <p class="soft">
+  <p class="muted">
     <span>15 min ago</span>
     <span>now</span>
   </p>

@@ -1,7 +1,7 @@
 @import dev.muster.manager.dashboard.view.ServiceView
 @param ServiceView view
 @param boolean may
-<section class="part">
+<section class="section">
   <header>
     <h2>Definition</h2>
     @if(!view.stack().isEmpty())

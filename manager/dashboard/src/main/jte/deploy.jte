@@ -16,9 +16,9 @@
   `,
   content = @`
     <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()}">
-      <p class="wrong" role="alert" hidden></p>
+      <p class="error" role="alert" hidden></p>
       <div id="plan" aria-live="polite"></div>
-      <section class="part">
+      <section class="section">
         <header>
           <h2>Stack file</h2>
           <p>${view.note().isEmpty() ? "Files that it names are read by muster stack deploy only." : view.note()}</p>
@@ -26,8 +26,8 @@
         <div class="split">
           <div class="stack">
             @if(!view.missing().isEmpty())
-              <div class="diag">
-                <i class="m warn"></i>
+              <div class="diagnosis">
+                <i class="mark warn"></i>
                 <p><b>${view.missing()}</b></p>
               </div>
             @endif
@@ -37,7 +37,7 @@
               @if(view.files().size() > 1)
                 <h3>${file.getName()}</h3>
               @endif
-              <div class="edit">
+              <div class="editor">
                 <input type="hidden" name="name${number}" value="${file.getName()}">
                 <ol aria-hidden="true"></ol>
                 <textarea name="file${number}" data-name="${file.getName()}"
@@ -50,14 +50,14 @@ ${file.getText()}</textarea>
           <div class="form">
             <label>Name of the stack <input name="stack" value="${view.stack()}" required></label>
             <div id="variables" class="form"></div>
-            <label class="tick">
+            <label class="check">
               <input type="checkbox" name="prune" value="1"> Remove what the stack has and the file does not name,
               except volumes
             </label>
-            <div class="acts">
+            <div class="actions">
               <button type="button" data-preview disabled="${!may}">Show what it changes</button>
               @if(!may)
-                <span class="soft">needs the role operator</span>
+                <span class="muted">needs the role operator</span>
               @endif
             </div>
           </div>

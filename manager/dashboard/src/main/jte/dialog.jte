@@ -17,10 +17,10 @@
     @if(!command.isEmpty())
       @template.command(text = command, pattern = command)
     @endif
-    <p class="wrong" role="alert" hidden></p>
-    <div class="acts">
+    <p class="error" role="alert" hidden></p>
+    <div class="actions">
       <button type="button" data-close autofocus>Cancel <kbd>Esc</kbd></button>
-      <button class="main">${button}</button>
+      <button class="primary">${button}</button>
     </div>
   </form>
 </dialog>

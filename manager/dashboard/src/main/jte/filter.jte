@@ -1,6 +1,6 @@
 @param String filter
 @param String what
-<form class="bar-f" role="search">
+<form class="toolbar" role="search">
   <input type="search" id="filter" name="q" value="${filter}" placeholder="${what}" aria-label="Filter">
   <kbd>/</kbd>
 </form>

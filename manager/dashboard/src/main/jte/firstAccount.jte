@@ -1,9 +1,9 @@
 @import java.util.Map
-<section class="part" id="first-account">
+<section class="section" id="first-account">
   @template.heading(title = "Your account")
-  <div class="acts">
+  <div class="actions">
     <p>Nobody has an account yet. With one, you sign in on every manager without a link.</p>
-    <button data-ask="account">Make an account…</button>
+    <button data-dialog="account">Make an account…</button>
   </div>
 </section>
 @template.dialog(

@@ -6,7 +6,7 @@
 @param Content crumb = null
 @param Content actions = null
 <a class="skip" href="#main">Skip to content</a>
-<header class="top">
+<header class="topbar">
   <a class="home" href="/">
     <svg viewBox="0 0 18 18" aria-hidden="true"><path d="M1 2h16v3H1zM1 7h3v9H1zM7.5 7h3v9h-3zM14 7h3v9h-3z"/></svg>
     ${frame.cluster()}
@@ -40,8 +40,8 @@
       @template.navLink(frame = frame, page = "audit", text = "Audit")
     @endif
   </nav>
-  <p class="now" title="This page follows the cluster. Served by ${frame.host()}.">
-    <span id="live">${frame.freshness().closed() ? "as of" : "live"}</span>
+  <p class="clock" title="This page follows the cluster. Served by ${frame.host()}.">
+    <span id="live">${frame.freshness().readOnly() ? "as of" : "live"}</span>
     <%-- Pages.send finds the clock by this line. --%>
     <time datetime="${frame.now().exact()}">${frame.now().clock()}</time> <span>UTC</span>
   </p>
@@ -49,18 +49,18 @@
 @template.banner(freshness = frame.freshness())
 <main id="main" data-title="${frame.summary().title()} · ${frame.cluster()}"
       data-mark="${frame.summary().mark().css()}">
-  <header class="say">
-    <i class="m ${frame.summary().mark().css()}"></i>
+  <header class="summary">
+    <i class="mark ${frame.summary().mark().css()}"></i>
     <div>
       @if(crumb != null)
-        <p class="crumb">${crumb}</p>
+        <p class="breadcrumb">${crumb}</p>
       @endif
       <h1>${frame.summary().sentence()}</h1>
       @if(!frame.summary().more().isEmpty())
         <p>${frame.summary().more()}</p>
       @endif
       @if(actions != null)
-        <div class="acts">${actions}</div>
+        <div class="actions">${actions}</div>
       @endif
     </div>
   </header>
@@ -70,16 +70,16 @@
   <span></span>
   <button class="plain"></button>
 </div>
-<footer class="foot">
+<footer class="footer">
   <p class="keys">
     <span><kbd>/</kbd> filter</span>
     <span><kbd>g</kbd> then a letter: go</span>
     <span><kbd>j k</kbd> rows</span>
     <span><kbd>?</kbd> all keys</span>
   </p>
-  <span>signed in as <span id="who"></span>, role ${frame.role().word()}</span>
+  <span>signed in as <span id="user"></span>, role ${frame.role().word()}</span>
   <fieldset class="theme" data-keep>
-    <legend class="vh">Colours</legend>
+    <legend class="sr-only">Colours</legend>
     <label><input type="radio" name="theme" id="theme-system" checked> as the system</label>
     <label><input type="radio" name="theme" id="theme-light"> light</label>
     <label><input type="radio" name="theme" id="theme-dark"> dark</label>

@@ -6,9 +6,9 @@
 @param HealthView view
 !{var may = frame.may(UserRole.ADMIN);}
 @template.frame(frame = frame, content = @`
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Managers")
-    <table class="fold">
+    <table class="responsive">
       <thead>
         <tr>
           <th>Name</th>
@@ -23,31 +23,31 @@
           <tr>
             <th scope="row"><a href="/nodes/${manager.id()}">${manager.name()}</a></th>
             <td>@template.status(mark = manager.mark(), text = manager.status())</td>
-            <td class="mono less">${manager.address()}</td>
-            <td class="less">${manager.version()}</td>
-            <td class="num use" data-l="Disk">@template.usage(meter = manager.disk())</td>
+            <td class="mono secondary">${manager.address()}</td>
+            <td class="secondary">${manager.version()}</td>
+            <td class="num usage" data-label="Disk">@template.usage(meter = manager.disk())</td>
           </tr>
         @endfor
       </tbody>
     </table>
   </section>
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Joining", note = "with a token for workers, and one for managers")
     <div class="stack">
-      <div class="acts">
+      <div class="actions">
         <form data-path="/do/join-commands"><button disabled="${!may}">Show the join commands…</button></form>
-        <button data-ask="worker-token" disabled="${!may}">New token for workers…</button>
-        <button data-ask="manager-token" disabled="${!may}">New token for managers…</button>
+        <button data-dialog="worker-token" disabled="${!may}">New token for workers…</button>
+        <button data-dialog="manager-token" disabled="${!may}">New token for managers…</button>
         @if(!may)
-          <span class="soft">needs the role admin</span>
+          <span class="muted">needs the role admin</span>
         @endif
       </div>
     </div>
   </section>
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Certificates", note = "Nodes renew theirs by themselves.")
     <div class="stack">
-      <table class="fold">
+      <table class="responsive">
         <thead>
           <tr>
             <th>Of</th>
@@ -62,24 +62,24 @@
               <td>
                 !{var left = certificate.end().ahead();}
                 @if(certificate.mark() == Mark.RUN)
-                  <i class="m run"></i><span>${left}<span class="soft">, is being replaced</span></span>
+                  <i class="mark run"></i><span>${left}<span class="muted">, is being replaced</span></span>
                 @else
                   @template.status(mark = certificate.mark(), text = left)
                 @endif
               </td>
-              <td class="num" data-l="On">${certificate.end().dateTime()}</td>
+              <td class="num" data-label="On">${certificate.end().dateTime()}</td>
             </tr>
           @endfor
         </tbody>
       </table>
-      <div class="acts"><button data-ask="root" disabled="${!may}">Replace the root…</button></div>
+      <div class="actions"><button data-dialog="root" disabled="${!may}">Replace the root…</button></div>
     </div>
   </section>
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Settings")
     <div class="stack">
       @template.facts(facts = view.facts())
-      <div class="acts"><button data-ask="settings" disabled="${!may}">Change…</button></div>
+      <div class="actions"><button data-dialog="settings" disabled="${!may}">Change…</button></div>
     </div>
   </section>
   @if(may)

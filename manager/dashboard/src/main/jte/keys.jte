@@ -13,6 +13,6 @@
     <dt><kbd>Esc</kbd></dt>
     <dd>close</dd>
   </dl>
-  <label class="tick"><input type="checkbox" id="single" checked> Keys without Ctrl or Alt</label>
-  <div class="acts"><button type="button" data-close autofocus>Close <kbd>Esc</kbd></button></div>
+  <label class="check"><input type="checkbox" id="single" checked> Keys without Ctrl or Alt</label>
+  <div class="actions"><button type="button" data-close autofocus>Close <kbd>Esc</kbd></button></div>
 </dialog>

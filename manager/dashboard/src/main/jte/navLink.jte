@@ -8,7 +8,7 @@
 <a href="/${page}" aria-current="${frame.page().equals(page) ? "page" : null}" data-go="${key}">
   ${text}
   @if(problems > 0)
-    <i class="m bad"></i>
-    <b>${problems}<span class="vh"> ${problem}</span></b>
+    <i class="mark bad"></i>
+    <b>${problems}<span class="sr-only"> ${problem}</span></b>
   @endif
 </a>

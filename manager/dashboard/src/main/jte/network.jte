@@ -8,20 +8,20 @@
   frame = frame,
   crumb = @`<a href="/networks">Networks</a> / ${view.network().name()}`,
   actions = @`
-    <button data-ask="remove" disabled="${!may || !view.network().removes()}">Remove…</button>
+    <button data-dialog="remove" disabled="${!may || !view.network().removes()}">Remove…</button>
     @if(!may)
-      <span class="soft">needs the role operator</span>
+      <span class="muted">needs the role operator</span>
     @elseif(!view.network().removes())
-      <span class="soft">can be removed when nothing uses it</span>
+      <span class="muted">can be removed when nothing uses it</span>
     @endif
   `,
   content = @`
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Services", note = "and the address at which the others reach them")
       @if(view.members().isEmpty())
-        <p class="soft">There are none.</p>
+        <p class="muted">There are none.</p>
       @else
-        <table class="fold">
+        <table class="responsive">
           <thead>
             <tr>
               <th>Name</th>
@@ -34,18 +34,18 @@
               <tr>
                 <th scope="row"><a href="/services/${member.service()}">${member.service()}</a></th>
                 @if(member.address().isEmpty())
-                  <td class="mono"><span class="soft">each task its own</span></td>
+                  <td class="mono"><span class="muted">each task its own</span></td>
                 @else
                   <td class="mono">${member.address()}</td>
                 @endif
-                <td class="num" data-l="Tasks">${member.tasks()}</td>
+                <td class="num" data-label="Tasks">${member.tasks()}</td>
               </tr>
             @endfor
           </tbody>
         </table>
       @endif
     </section>
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Definition")
       @template.facts(facts = view.facts())
     </section>

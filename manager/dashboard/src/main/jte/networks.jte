@@ -8,18 +8,18 @@
 @template.frame(
   frame = frame,
   actions = @`
-    <button data-ask="create" disabled="${!may}">Create a network…</button>
+    <button data-dialog="create" disabled="${!may}">Create a network…</button>
     @if(!may)
-      <span class="soft">needs the role operator</span>
+      <span class="muted">needs the role operator</span>
     @endif
   `,
   content = @`
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Networks", note = "Services in the same one can talk to each other.")
       <div class="stack">
         @template.filter(filter = view.networks().filter(), what = "name, subnet, service")
         @if(!view.networks().rows().isEmpty())
-          <table class="fold">
+          <table class="responsive">
             <thead>
               <tr>
                 <th>Name</th>
@@ -27,7 +27,7 @@
                 <th>Subnet</th>
                 <th class="num">Addresses taken</th>
                 <th>Kind</th>
-                <th><span class="vh">Action</span></th>
+                <th><span class="sr-only">Action</span></th>
               </tr>
             </thead>
             <tbody>
@@ -36,20 +36,21 @@
                   <th scope="row"><a href="/networks/${row.name()}">${row.name()}</a></th>
                   <td>@template.usedBy(users = row.users())</td>
                   @if(row.error().isEmpty())
-                    <td class="mono" data-l="Subnet">${row.subnet()}</td>
+                    <td class="mono" data-label="Subnet">${row.subnet()}</td>
                   @else
-                    <td class="mono" data-l="Subnet"><i class="m bad"></i><span>none</span></td>
+                    <td class="mono" data-label="Subnet"><i class="mark bad"></i><span>none</span></td>
                   @endif
-                  <td class="num use" data-l="Addresses">
+                  <td class="num usage" data-label="Addresses">
                     <svg class="bar" aria-hidden="true">
-                      <rect class="t" width="100%" height="4"/>
+                      <rect class="track" width="100%" height="4"/>
                       <rect width="${row.addresses().percent()}%" height="4"/>
                     </svg>${row.addresses().taken()}
-                    <span class="soft">of ${row.addresses().all()}</span>
+                    <span class="muted">of ${row.addresses().all()}</span>
                   </td>
-                  <td class="less">${row.kind()}</td>
+                  <td class="secondary">${row.kind()}</td>
                   <td class="num">@if(may && row.removes())
-                    <button class="plain" data-borrow="remove" data-from="/networks/${row.name()}">Remove…</button>
+                    <button class="plain" data-remote-dialog="remove"
+                            data-from="/networks/${row.name()}">Remove…</button>
                   @endif</td>
                 </tr>
               @endfor
@@ -71,10 +72,10 @@
         content = @`
           <label>Name <input name="name" autocomplete="off" required></label>
           <label>Subnet <input name="subnet" placeholder="the next one that is free" autocomplete="off"></label>
-          <label class="tick">
+          <label class="check">
             <input type="checkbox" name="internal" value="1"> Containers reach nothing outside of it
           </label>
-          <label class="tick">
+          <label class="check">
             <input type="checkbox" name="attachable" value="1"> Containers outside of services may be attached
           </label>
         `)

@@ -9,28 +9,28 @@
   crumb = @`<a href="/nodes">Nodes</a> / ${view.name()}`,
   actions = @`
     @if(!view.actions().availability().equals("drain"))
-      <button id="ask-drain" data-ask="drain" disabled="${!may}">Drain…</button>
+      <button id="open-drain" data-dialog="drain" disabled="${!may}">Drain…</button>
     @endif
     @if(!view.actions().availability().equals("pause"))
-      <button id="ask-pause" data-ask="pause" disabled="${!may}">Pause…</button>
+      <button id="open-pause" data-dialog="pause" disabled="${!may}">Pause…</button>
     @endif
     @if(!view.actions().availability().equals("active"))
-      <button id="ask-active" data-ask="active" disabled="${!may}">Activate…</button>
+      <button id="open-active" data-dialog="active" disabled="${!may}">Activate…</button>
     @endif
-    <button id="ask-role" data-ask="role" disabled="${!may}">
+    <button id="open-role" data-dialog="role" disabled="${!may}">
       @if(view.actions().manager())
         Demote…
       @else
         Promote…
       @endif
     </button>
-    <button id="ask-remove" data-ask="remove" disabled="${!may}">Remove…</button>
+    <button id="open-remove" data-dialog="remove" disabled="${!may}">Remove…</button>
     @if(!may)
-      <span class="soft">needs the role admin</span>
+      <span class="muted">needs the role admin</span>
     @endif
   `,
   content = @`
-    <section class="part">
+    <section class="section">
       <header>
         <h2>Tasks</h2>
         @if(!view.tasks().isEmpty())
@@ -38,10 +38,10 @@
         @endif
       </header>
       @if(view.tasks().isEmpty())
-        <p class="soft">Nothing runs there.</p>
+        <p class="muted">Nothing runs there.</p>
       @else
         <div class="stack">
-          <table class="fold">
+          <table class="responsive">
             <thead>
               <tr>
                 <th>Service</th>
@@ -54,25 +54,25 @@
               @for(var task : view.tasks())
                 <tr>
                   <th scope="row"><a href="/services/${task.service()}">${task.service()}</a></th>
-                  <td data-l="Slot">${task.slot()}</td>
+                  <td data-label="Slot">${task.slot()}</td>
                   <td>@template.status(mark = task.mark(), text = task.state())</td>
-                  <td class="num" data-l="Since">@template.age(age = task.age())</td>
+                  <td class="num" data-label="Since">@template.age(age = task.age())</td>
                 </tr>
               @endfor
             </tbody>
           </table>
           @if(view.more() > 0)
-            <p class="soft">${view.more()} more are not shown</p>
+            <p class="muted">${view.more()} more are not shown</p>
           @endif
         </div>
       @endif
     </section>
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Resources", note = "Tasks may use more than is reserved for them, or less.")
-      <table class="fold">
+      <table class="responsive">
         <thead>
           <tr>
-            <th><span class="vh">Resource</span></th>
+            <th><span class="sr-only">Resource</span></th>
             <th class="num">In use</th>
             <th class="num">Reserved</th>
             <th class="num">In all</th>
@@ -82,19 +82,19 @@
           @for(var resource : view.resources())
             <tr>
               <th scope="row">${resource.name()}</th>
-              <td class="num use" data-l="In use">@template.usage(meter = resource.meter())</td>
-              <td class="num" data-l="Reserved">${resource.reserved()}</td>
-              <td class="num" data-l="In all">${resource.all()}</td>
+              <td class="num usage" data-label="In use">@template.usage(meter = resource.meter())</td>
+              <td class="num" data-label="Reserved">${resource.reserved()}</td>
+              <td class="num" data-label="In all">${resource.all()}</td>
             </tr>
           @endfor
         </tbody>
       </table>
     </section>
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Labels", note = "Services can be kept to nodes by them.")
       <div class="stack">
         @if(!view.labels().isEmpty())
-          <div class="bar-f">
+          <div class="toolbar">
             @for(var label : view.labels())
               @if(may)
                 <form class="chip mono" data-path="/do/node-unlabel">
@@ -112,34 +112,34 @@
           </div>
         @endif
         @if(may)
-          <form class="bar-f" data-path="/do/node-label">
+          <form class="toolbar" data-path="/do/node-label">
             @template.fields(fields = view.actions().fields())
-            <label class="vh" for="label">New label</label>
+            <label class="sr-only" for="label">New label</label>
             <input id="label" name="label" placeholder="KEY=VALUE" autocomplete="off" required>
             <button>Add</button>
             @template.command(text = "", pattern = "muster node update --label-add {label} " + view.reference())
-            <p class="wrong" role="alert" hidden></p>
+            <p class="error" role="alert" hidden></p>
           </form>
         @elseif(view.labels().isEmpty())
-          <p class="soft">It has none.</p>
+          <p class="muted">It has none.</p>
         @endif
       </div>
     </section>
     @if(!view.events().isEmpty())
-      <section class="part">
+      <section class="section">
         @template.heading(title = "Timeline", note = "newest first")
-        <ol class="time">
+        <ol class="timeline">
           @for(var event : view.events())
             <li>
               <time datetime="${event.age().exact()}" title="${event.age().exact()}">${event.age().clock()}</time>
-              <i class="m ${event.mark().css()}"></i>
-              <span>${event.text()} <span class="soft">${event.more()}</span></span>
+              <i class="mark ${event.mark().css()}"></i>
+              <span>${event.text()} <span class="muted">${event.more()}</span></span>
             </li>
           @endfor
         </ol>
       </section>
     @endif
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Host")
       @template.facts(facts = view.facts())
     </section>

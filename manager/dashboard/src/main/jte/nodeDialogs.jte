@@ -14,14 +14,14 @@
         <tbody>
           @for(var effect : view.drain().effects())
             <tr>
-              <td class="one">
+              <td class="nowrap">
                 @if(effect.mark().isTrouble())
-                  <i class="m ${effect.mark().css()}"></i><b>${effect.service()}</b>
+                  <i class="mark ${effect.mark().css()}"></i><b>${effect.service()}</b>
                 @else
                   @template.status(mark = effect.mark(), text = effect.service())
                 @endif
               </td>
-              <td class="${effect.mark().isTrouble() ? "" : "soft"}">${effect.what()}</td>
+              <td class="${effect.mark().isTrouble() ? "" : "muted"}">${effect.what()}</td>
             </tr>
           @endfor
         </tbody>
@@ -73,7 +73,7 @@
   content = @`
     <p>Its tasks start elsewhere. What is in its volumes stays on its disk. To come back, it has to join again.</p>
     @if(!view.actions().down())
-      <label class="tick"><input type="checkbox" name="force" value="1"> Remove it although it runs</label>
+      <label class="check"><input type="checkbox" name="force" value="1"> Remove it although it runs</label>
     @endif
     @template.confirmation()
   `)

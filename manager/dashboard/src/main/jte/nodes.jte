@@ -4,12 +4,12 @@
 @param Frame frame
 @param NodesView view
 @template.frame(frame = frame, content = @`
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Nodes", note = "Problems first. Bars: used, with a tick at what is reserved.")
     <div class="stack">
       @template.filter(filter = view.nodes().filter(), what = "name, role, label")
       @if(!view.nodes().rows().isEmpty())
-        <table class="fold">
+        <table class="responsive">
           <thead>
             <tr>
               <th>Name</th>
@@ -20,7 +20,7 @@
               <th class="num">Disk</th>
               <th class="num">Tasks</th>
               <th>Labels</th>
-              <th><span class="vh">Action</span></th>
+              <th><span class="sr-only">Action</span></th>
             </tr>
           </thead>
           <tbody>
@@ -28,17 +28,17 @@
               <tr>
                 <th scope="row"><a href="/nodes/${row.id()}">${row.name()}</a></th>
                 <td>
-                  <i class="m ${row.mark().css()}"></i><span>${row.status()}
-                    <span class="soft one">${row.more()}</span></span>
+                  <i class="mark ${row.mark().css()}"></i><span>${row.status()}
+                    <span class="muted nowrap">${row.more()}</span></span>
                 </td>
-                <td class="less">${row.role()}</td>
-                <td class="num use" data-l="CPU">@template.usage(meter = row.use().cpu())</td>
-                <td class="num use" data-l="Memory">@template.usage(meter = row.use().memory())</td>
-                <td class="num use" data-l="Disk">@template.usage(meter = row.use().disk())</td>
-                <td class="num less">${row.tasks()}</td>
-                <td class="mono less">${row.labels()}</td>
+                <td class="secondary">${row.role()}</td>
+                <td class="num usage" data-label="CPU">@template.usage(meter = row.use().cpu())</td>
+                <td class="num usage" data-label="Memory">@template.usage(meter = row.use().memory())</td>
+                <td class="num usage" data-label="Disk">@template.usage(meter = row.use().disk())</td>
+                <td class="num secondary">${row.tasks()}</td>
+                <td class="mono secondary">${row.labels()}</td>
                 <td class="num">@if(frame.may(UserRole.ADMIN) && row.drains())
-                  <button class="plain" data-borrow="drain" data-from="/nodes/${row.id()}">Drain…</button>
+                  <button class="plain" data-remote-dialog="drain" data-from="/nodes/${row.id()}">Drain…</button>
                 @endif</td>
               </tr>
             @endfor

@@ -1,5 +1,5 @@
 @param String text
-<div class="edit read">
+<div class="editor readonly">
   <ol>
     @for(var line : text.stripTrailing().split("\\R", -1))
       <li>${line}</li>

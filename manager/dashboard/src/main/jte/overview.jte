@@ -12,19 +12,19 @@
     @template.gettingStarted()
   @endif
   @if(!view.problems().isEmpty())
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Problems", note = "longest first")
-      <ol class="probs">
+      <ol class="problems">
         @for(var problem : view.problems())
           <li>
             @template.age(age = problem.since())
-            <i class="m ${problem.mark().css()}"></i>
+            <i class="mark ${problem.mark().css()}"></i>
             <div>
               <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.text()}</h3>
               <p>${problem.reason()}</p>
             </div>
             @if(!problem.back().isEmpty() && frame.may(UserRole.RESPONDER))
-              <div class="acts"><button data-ask="back-${problem.back().get("id")}">Roll back…</button></div>
+              <div class="actions"><button data-dialog="back-${problem.back().get("id")}">Roll back…</button></div>
             @endif
           </li>
         @endfor
@@ -46,18 +46,19 @@
     @endif
   @endif
   @if(!view.updates().isEmpty())
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Updates")
-      <div class="ups">
+      <div class="updates">
         @for(var update : view.updates())
           <b><a href="/services/${update.service()}">${update.service()}</a> ${update.version()}</b>
-          <span class="one">
+          <span class="nowrap">
             !{var slots = update.view().slots();}
             @if(slots.size() <= 12)
-              @for(var slot : slots)<i class="m ${slot.mark().css()}" title="${slot.name()} ${slot.word()}"></i>@endfor
+              @for(var slot : slots)<i class="mark ${slot.mark().css()}"
+                                       title="${slot.name()} ${slot.word()}"></i>@endfor
             @endif
           </span>
-          <span class="soft">
+          <span class="muted">
             ${update.view().progress()}@if(!update.view().risk().isEmpty()). ${update.view().risk()}@endif
           </span>
         @endfor
@@ -65,7 +66,7 @@
     </section>
   @endif
   @if(view.taskGrid().isPresent() && !view.isEmpty())
-    <section class="part">
+    <section class="section">
       <header>
         <h2>Tasks by node</h2>
         <p>${view.tasks()}. Bars: used, with a tick at what is reserved.</p>
@@ -77,7 +78,7 @@
   @endif
   @if(view.nodeColumns().isPresent())
     !{var nodeColumns = view.nodeColumns().get();}
-    <section class="part">
+    <section class="section">
       <header>
         <h2>Tasks by node</h2>
         <p>${view.tasks()}.</p>
@@ -98,17 +99,17 @@
             @endfor
           </p>
         @endif
-        <p><b id="lit">${nodeColumns.highlighted()}</b></p>
+        <p><b id="highlighted">${nodeColumns.highlighted()}</b></p>
       </header>
       @template.nodeColumns(nodeColumns = nodeColumns)
     </section>
   @endif
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Managers")
-    @if(frame.freshness().closed())
+    @if(frame.freshness().readOnly())
       <p>There is no majority, and no leader. <a href="/health">See which managers answer</a></p>
     @else
-      <p>${view.managers()} <span class="soft">${view.tolerance()}</span></p>
+      <p>${view.managers()} <span class="muted">${view.tolerance()}</span></p>
     @endif
   </section>
 `)

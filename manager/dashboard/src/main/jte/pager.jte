@@ -7,7 +7,7 @@
 @param Query query = null
 !{var link = query == null ? "?q=" + URLEncoder.encode(page.filter(), StandardCharsets.UTF_8) : query.with("", "");}
 @if(page.rows().isEmpty())
-  <p class="soft">
+  <p class="muted">
     @if(page.filter().isEmpty())
       There are no ${what} yet.
     @else
@@ -16,11 +16,11 @@
   </p>
 @endif
 @if(page.number() > 1 || page.hasNext())
-  <p class="acts">
+  <p class="actions">
     @if(page.number() > 1)
       <a class="btn" href="${link}&amp;page=${page.number() - 1}">Back</a>
     @endif
-    <span class="soft">page ${page.number()}, ${page.found()} ${what}</span>
+    <span class="muted">page ${page.number()}, ${page.found()} ${what}</span>
     @if(page.hasNext())
       <a class="btn" href="${link}&amp;page=${page.number() + 1}">More</a>
     @endif

@@ -9,17 +9,17 @@
   frame = frame,
   crumb = @`<a href="/${view.word()}s">@if(view.word().equals("secret"))Secrets@elseConfigs@endif</a> / ${view.name()}`,
   actions = @`
-    <button data-ask="replace" disabled="${!may}">Replace…</button>
-    <button data-ask="remove" disabled="${!may || !view.users().isNone()}">Remove…</button>
+    <button data-dialog="replace" disabled="${!may}">Replace…</button>
+    <button data-dialog="remove" disabled="${!may || !view.users().isNone()}">Remove…</button>
     @if(!may)
-      <span class="soft">needs the role operator</span>
+      <span class="muted">needs the role operator</span>
     @elseif(!view.users().isNone())
-      <span class="soft">can be removed when no service uses it</span>
+      <span class="muted">can be removed when no service uses it</span>
     @endif
   `,
   content = @`
     @if(!view.difference().isEmpty())
-      <section class="part">
+      <section class="section">
         <header>
           <h2>Last change</h2>
           <p>to version ${view.versions().getFirst().number()}</p>
@@ -35,7 +35,7 @@
                 <del>${line.text()}</del>
               @elseif(line.change() == Change.GAP)
                 <span> </span>
-                <span class="soft">…</span>
+                <span class="muted">…</span>
               @else
                 <span> </span>
                 <span>${line.text()}</span>
@@ -46,19 +46,19 @@
       </section>
     @endif
     @if(!view.text().isEmpty())
-      <section class="part">
+      <section class="section">
         @template.heading(title = "Content")
         <div class="stack">
           <pre class="well" tabindex="0" aria-label="Content of ${view.name()}">${view.text()}</pre>
           @if(view.cut())
-            <p class="soft">There is more: muster config inspect --pretty ${view.name()} shows all of it.</p>
+            <p class="muted">There is more: muster config inspect --pretty ${view.name()} shows all of it.</p>
           @endif
         </div>
       </section>
     @endif
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Versions", note = "Earlier ones stay for services that go back to them.")
-      <table class="fold">
+      <table class="responsive">
         <thead>
           <tr>
             <th>Version</th>
@@ -71,13 +71,13 @@
             <tr>
               <th scope="row">${version.number()}</th>
               <td>@template.usedBy(users = version.users())</td>
-              <td class="num" data-l="Created">@template.age(age = version.created()) ago</td>
+              <td class="num" data-label="Created">@template.age(age = version.created()) ago</td>
             </tr>
           @endfor
         </tbody>
       </table>
     </section>
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Definition")
       @template.facts(facts = view.facts())
     </section>

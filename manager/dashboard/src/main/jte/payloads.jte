@@ -8,13 +8,13 @@
 @template.frame(
   frame = frame,
   actions = @`
-    <button data-ask="create" disabled="${!may}">Create a ${view.word()}…</button>
+    <button data-dialog="create" disabled="${!may}">Create a ${view.word()}…</button>
     @if(!may)
-      <span class="soft">needs the role operator</span>
+      <span class="muted">needs the role operator</span>
     @endif
   `,
   content = @`
-    <section class="part">
+    <section class="section">
       <header>
         <h2>${view.title()}</h2>
         <p>
@@ -28,14 +28,14 @@
       <div class="stack">
         @template.filter(filter = view.payloads().filter(), what = "name, service")
         @if(!view.payloads().rows().isEmpty())
-          <table class="fold">
+          <table class="responsive">
             <thead>
               <tr>
                 <th>Name</th>
                 <th>Services</th>
                 <th class="num">Version</th>
                 <th class="num">Changed</th>
-                <th><span class="vh">Action</span></th>
+                <th><span class="sr-only">Action</span></th>
               </tr>
             </thead>
             <tbody>
@@ -44,12 +44,12 @@
                 <tr>
                   <th scope="row"><a href="${link}">${row.name()}</a></th>
                   <td>@template.usedBy(users = row.users())</td>
-                  <td class="num" data-l="Version">${row.version()}</td>
-                  <td class="num" data-l="Changed">@template.age(age = row.changed()) ago</td>
+                  <td class="num" data-label="Version">${row.version()}</td>
+                  <td class="num" data-label="Changed">@template.age(age = row.changed()) ago</td>
                   <td class="num">@if(may)
-                    <button class="plain" data-borrow="replace" data-from="${link}">Replace…</button><%--
+                    <button class="plain" data-remote-dialog="replace" data-from="${link}">Replace…</button><%--
                     --%>@if(row.users().isNone())<%--
-                      --%><button class="plain" data-borrow="remove" data-from="${link}">Remove…</button>
+                      --%><button class="plain" data-remote-dialog="remove" data-from="${link}">Remove…</button>
                     @endif
                   @endif</td>
                 </tr>

@@ -15,14 +15,14 @@
 </head>
 <body>
   <main id="main">
-    <header class="say">
-      <i class="m warn"></i>
+    <header class="summary">
+      <i class="mark warn"></i>
       <div>
         <h1>${page.reason().sentence()}</h1>
         <p>${page.reason().advice()}</p>
       </div>
     </header>
-    <section class="part">
+    <section class="section">
       @template.heading(title = "What to do")
       <div class="steps">
         <div>
@@ -34,7 +34,7 @@
       </div>
     </section>
     @if(!page.others().isEmpty())
-      <section class="part">
+      <section class="section">
         @template.heading(title = "Other managers")
         <ul>
           @for(var other : page.others())

@@ -1,16 +1,16 @@
 @import dev.muster.manager.dashboard.view.PlanView
 @param PlanView plan
-<section class="part" data-mark="${plan.mark().css()}" data-say="${plan.sentence()}">
+<section class="section" data-mark="${plan.mark().css()}" data-summary="${plan.sentence()}">
   @template.heading(title = "Changes")
   <div class="stack">
-    <p class="vh">${plan.sentence()}</p>
+    <p class="sr-only">${plan.sentence()}</p>
     @for(var variable : plan.lost())
-      <div class="diag" data-lost="${variable.name()}">
-        <i class="m warn"></i>
+      <div class="diagnosis" data-lost="${variable.name()}">
+        <i class="mark warn"></i>
         <p>
           <b>${variable.name()} ${variable.certain() ? "had" : "may have had"} a value in the last deploy.</b> Values
           are not kept: enter it again below.<br>
-          <label class="tick">
+          <label class="check">
             <input type="checkbox" name="unset.${variable.name()}" value="1" checked="${variable.accepted()}"> Deploy
             without a value for ${variable.name()}
           </label>
@@ -18,7 +18,7 @@
       </div>
     @endfor
     @if(!plan.previewed().isEmpty())
-      <div class="acts"><button class="main" name="previewed" value="${plan.previewed()}">Deploy</button></div>
+      <div class="actions"><button class="primary" name="previewed" value="${plan.previewed()}">Deploy</button></div>
     @endif
     @if(!plan.notes().isEmpty())
       <ol class="well">
@@ -31,7 +31,7 @@
       </ol>
     @endif
     @if(!plan.changes().isEmpty())
-      <table class="fold plan">
+      <table class="responsive plan">
         <thead>
           <tr>
             <th>Object</th>
@@ -43,9 +43,9 @@
           @for(var change : plan.changes())
             <tr>
               <th scope="row">
-                ${change.name()} <span class="soft">${change.kind().equals("service") ? "" : change.kind()}</span>
+                ${change.name()} <span class="muted">${change.kind().equals("service") ? "" : change.kind()}</span>
               </th>
-              <td class="num" data-l="Restarts">${change.restarts()}</td>
+              <td class="num" data-label="Restarts">${change.restarts()}</td>
               @if(change.fields().isEmpty())
                 <td class="wide">${change.does()}</td>
               @else

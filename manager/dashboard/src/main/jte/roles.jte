@@ -1,8 +1,8 @@
 @import java.util.List
 @param String role
-<fieldset class="acts">
+<fieldset class="actions">
   <legend>Role</legend>
   @for(var name : List.of("viewer", "responder", "operator", "admin"))
-    <label class="tick"><input type="radio" name="role" value="${name}" checked="${role.equals(name)}"> ${name}</label>
+    <label class="check"><input type="radio" name="role" value="${name}" checked="${role.equals(name)}"> ${name}</label>
   @endfor
 </fieldset>

@@ -18,53 +18,53 @@
   content = @`
     @if(view.why().isPresent())
       !{var why = view.why().get();}
-      <section class="part">
+      <section class="section">
         <header>
           <h2>Why</h2>
           <p>${why.where()}</p>
         </header>
         <div class="stack">
-          <div class="diag">
-            <i class="m bad"></i>
+          <div class="diagnosis">
+            <i class="mark bad"></i>
             <p>
               <b>${why.what()}</b>
               @if(!why.hint().isEmpty())
                 <br>
-                <span class="soft">${why.hint()}</span>
+                <span class="muted">${why.hint()}</span>
               @endif
             </p>
           </div>
-          <ol class="well lines last" id="why" data-lines="/lines?tail=10&amp;task=${why.task()}"
+          <ol class="well lines last" id="last-lines" data-lines="/lines?tail=10&amp;task=${why.task()}"
               aria-label="Last lines of the task that failed"></ol>
         </div>
       </section>
     @endif
     @if(view.update().isPresent())
       !{var update = view.update().get();}
-      <section class="part">
+      <section class="section">
         <header>
           <h2>${update.noun().equals("rollback") ? "Rollback" : "Update"}</h2>
           <p>${update.since()}</p>
         </header>
         <div class="stack">
           @if(update.paused())
-            <div class="diag">
-              <i class="m warn"></i>
+            <div class="diagnosis">
+              <i class="mark warn"></i>
               <p><b>${update.message()}</b></p>
             </div>
           @endif
           <ol class="slots">
             @for(var slot : update.slots())
-              <li><i class="m ${slot.mark().css()}"></i>${slot.name()} <span class="soft">${slot.word()}</span></li>
+              <li><i class="mark ${slot.mark().css()}"></i>${slot.name()} <span class="muted">${slot.word()}</span></li>
             @endfor
           </ol>
-          <p>${update.progress()}. <span class="soft">${update.rule()}</span></p>
+          <p>${update.progress()}. <span class="muted">${update.rule()}</span></p>
         </div>
       </section>
     @endif
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Tasks", note = "trouble first")
-      <table class="fold">
+      <table class="responsive">
         <thead>
           <tr>
             <th>Slot</th>
@@ -83,40 +83,40 @@
             @if(slot.now().isPresent())
               !{var current = slot.now().get();}
               <tr>
-                <th scope="row" data-l="Slot">${slot.name()}</th>
+                <th scope="row" data-label="Slot">${slot.name()}</th>
                 <td>
                   @template.status(mark = current.mark(), text = current.status())
                   @if(frame.may(UserRole.OPERATOR) && current.mark() == Mark.OK)
-                    <a class="soft" href="/shell/${current.id()}" target="_blank"
+                    <a class="muted" href="/shell/${current.id()}" target="_blank"
                        aria-label="Shell in slot ${slot.name()}">Shell</a>
                   @endif
                 </td>
-                <td data-l="Version" title="${current.image()}">${current.version()}</td>
-                <td data-l="Node">@if(!current.node().isEmpty())
+                <td data-label="Version" title="${current.image()}">${current.version()}</td>
+                <td data-label="Node">@if(!current.node().isEmpty())
                   <a href="/nodes/${current.node()}">${current.node()}</a>
                 @endif</td>
-                <td class="mono" data-l="Address">${current.address()}</td>
-                <td class="num" data-l="Age">@template.age(age = current.age())</td>
-                <td class="num" data-l="CPU">${current.cpu()}</td>
-                <td class="num" data-l="Memory">${current.memory()}</td>
-                <td data-l="Before"><span class="${slot.isTrouble() ? null : "soft"}">${slot.summary()}</span></td>
+                <td class="mono" data-label="Address">${current.address()}</td>
+                <td class="num" data-label="Age">@template.age(age = current.age())</td>
+                <td class="num" data-label="CPU">${current.cpu()}</td>
+                <td class="num" data-label="Memory">${current.memory()}</td>
+                <td data-label="Before"><span class="${slot.isTrouble() ? null : "muted"}">${slot.summary()}</span></td>
               </tr>
             @else
               <tr>
-                <th scope="row" data-l="Slot">${slot.name()}</th>
-                <td class="wide" colspan="7"><i class="m off"></i><span>nothing runs there</span></td>
-                <td data-l="Before">${slot.summary()}</td>
+                <th scope="row" data-label="Slot">${slot.name()}</th>
+                <td class="wide" colspan="7"><i class="mark off"></i><span>nothing runs there</span></td>
+                <td data-label="Before">${slot.summary()}</td>
               </tr>
             @endif
             @if(slot.isTrouble() && !slot.former().isEmpty())
-              <tr class="was">
+              <tr class="former">
                 <td></td>
                 <td colspan="8" class="wide">
                   <ol class="lines">
                     @for(var task : slot.former())
                       <li>
                         @template.clock(time = task.end())
-                        <span>${task.how()} <span class="soft">${task.where()}</span></span>
+                        <span>${task.how()} <span class="muted">${task.where()}</span></span>
                       </li>
                     @endfor
                   </ol>
@@ -128,13 +128,13 @@
       </table>
     </section>
     @if(view.more() > 0)
-      <section class="part">
+      <section class="section">
         <header></header>
-        <p class="soft">${view.more()} more slots are not shown</p>
+        <p class="muted">${view.more()} more slots are not shown</p>
       </section>
     @endif
     @if(!view.use().charts().isEmpty())
-      <section class="part">
+      <section class="section">
         <header>
           <h2>Use</h2>
           <p>of each task in the last 15 minutes@if(view.use().left() > 0), of those that use most@endif</p>
@@ -146,27 +146,27 @@
         </div>
       </section>
     @endif
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Revisions")
-      <table class="revs fold">
+      <table class="revisions responsive">
         <tbody>
           @for(var revision : view.revisions())
             <tr>
               <th scope="row">
                 ${revision.number()}
                 @if(revision.current())
-                  <span class="soft">now</span>
+                  <span class="muted">now</span>
                 @endif
               </th>
-              <td class="one">
+              <td class="nowrap">
                 @template.clock(time = revision.made())
                 @if(!revision.by().isEmpty())
-                  <span class="soft">by ${revision.by()}</span>
+                  <span class="muted">by ${revision.by()}</span>
                 @endif
               </td>
               <td class="wide">
                 @if(revision.fields().isEmpty())
-                  <span class="soft">
+                  <span class="muted">
                     ${revision.number() == 1 ? "created" : "the revision that it replaced is not kept"}
                   </span>
                 @else
@@ -174,7 +174,7 @@
                 @endif
               </td>
               <td>@if(!revision.current())
-                <button class="plain" data-ask="to${revision.number()}"
+                <button class="plain" data-dialog="to${revision.number()}"
                         disabled="${!frame.may(UserRole.RESPONDER)}">Back to ${revision.number()}…</button>
               @endif</td>
             </tr>
@@ -197,18 +197,18 @@
       @endfor
     @endif
     @if(!view.timeline().events().isEmpty())
-      <section class="part">
+      <section class="section">
         @template.heading(title = "Timeline")
-        <ol class="time">
+        <ol class="timeline">
           @for(var event : view.timeline().events())
-            <li class="${event.revision() ? "rev" : null}">
+            <li class="${event.revision() ? "revision" : null}">
               @template.clock(time = event.at())
               @if(event.revision())
                 <span></span>
               @else
-                <i class="m ${event.mark().css()}"></i>
+                <i class="mark ${event.mark().css()}"></i>
               @endif
-              <span>${event.text()} <span class="soft">${event.more()}</span></span>
+              <span>${event.text()} <span class="muted">${event.more()}</span></span>
             </li>
           @endfor
         </ol>

@@ -3,11 +3,12 @@
 @param boolean may
 @param boolean mayChange
 @if(!view.previous().isEmpty())
-  <button id="ask-back" class="${view.health().mark().isTrouble() ? "main" : null}" data-ask="back"
+  <button id="open-back" class="${view.health().mark().isTrouble() ? "primary" : null}" data-dialog="back"
           disabled="${!may}">Roll back to ${view.previous()}…</button>
 @endif
 @if(view.update().isPresent() && view.update().get().paused())
-  <button id="ask-resume" data-ask="resume" disabled="${!may}">Go on with the ${view.update().get().noun()}…</button>
+  <button id="open-resume" data-dialog="resume"
+          disabled="${!may}">Go on with the ${view.update().get().noun()}…</button>
 @endif
 @if(view.update().isPresent() && !view.update().get().paused())
   <form id="pause" data-path="/do/pause">
@@ -17,12 +18,12 @@
   </form>
 @endif
 @if(view.definition().replicas() >= 0)
-  <button id="ask-scale" data-ask="scale" disabled="${!may}">Scale…</button>
+  <button id="open-scale" data-dialog="scale" disabled="${!may}">Scale…</button>
 @endif
-<button id="ask-restart" data-ask="restart" disabled="${!may}">Restart…</button>
-<button id="ask-change" data-ask="change" disabled="${!mayChange}">Change…</button>
+<button id="open-restart" data-dialog="restart" disabled="${!may}">Restart…</button>
+<button id="open-change" data-dialog="change" disabled="${!mayChange}">Change…</button>
 <a class="btn" href="/logs?service=${view.health().name()}">Logs</a>
-<button id="ask-remove" data-ask="remove" disabled="${!mayChange}">Remove…</button>
+<button id="open-remove" data-dialog="remove" disabled="${!mayChange}">Remove…</button>
 @if(!mayChange)
-  <span class="soft">${may ? "changing and removing need the role operator" : "needs the role operator"}</span>
+  <span class="muted">${may ? "changing and removing need the role operator" : "needs the role operator"}</span>
 @endif

@@ -81,7 +81,7 @@
         <legend>Environment</legend>
         @for(var variable : view.definition().variables())
           <label>${variable} <input name="env.${variable}" placeholder="as it is" autocomplete="off"></label>
-          <label class="tick"><input type="checkbox" name="drop.${variable}" value="1"> Remove</label>
+          <label class="check"><input type="checkbox" name="drop.${variable}" value="1"> Remove</label>
         @endfor
       </fieldset>
     @endif

@@ -6,10 +6,10 @@
 @param ServicesView view
 !{var may = frame.may(UserRole.RESPONDER);}
 @template.frame(frame = frame, content = @`
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Services", note = "problems first")
     <div class="stack">
-      <form class="bar-f" role="search" data-query data-live>
+      <form class="toolbar" role="search" data-query data-live>
         <input type="search" id="filter" name="q" value="${view.query().text("q")}" placeholder="name, image, reason"
                aria-label="Filter">
         <kbd>/</kbd>
@@ -33,10 +33,10 @@
       </form>
       @template.unknownParameters(unknown = view.unknown())
       @if(!view.services().rows().isEmpty())
-        <table class="fold">
+        <table class="responsive">
           <thead>
             <tr>
-              <th><span class="vh">Marked</span></th>
+              <th><span class="sr-only">Marked</span></th>
               <th><a href="${view.query().with("sort", "name")}">Name</a></th>
               <th>State</th>
               <th class="num">Run</th>
@@ -59,36 +59,36 @@
                 </td>
                 <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
                 <td class="wide">@template.serviceStatus(row = row)</td>
-                <td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td>
-                <td class="num" data-l="Failures" title="${row.failures().reason()}">@if(row.failures().count() > 0)
-                  ${row.failures().count()}<span class="soft why">${row.failures().reason()}</span>
+                <td class="num" data-label="Run">${row.health().running()} / ${row.health().desired()}</td>
+                <td class="num" data-label="Failures" title="${row.failures().reason()}">@if(row.failures().count() > 0)
+                  ${row.failures().count()}<span class="muted reason">${row.failures().reason()}</span>
                 @endif</td>
-                <td class="less">@if(!row.stack().isEmpty())
+                <td class="secondary">@if(!row.stack().isEmpty())
                   <a href="/stacks/${row.stack()}">${row.stack()}</a>
                 @endif</td>
-                <td class="mono less" title="${row.reference()}">${row.image()}</td>
-                <td class="less">${row.ports()}</td>
-                <td class="one num">
+                <td class="mono secondary" title="${row.reference()}">${row.image()}</td>
+                <td class="secondary">${row.ports()}</td>
+                <td class="nowrap num">
                   @if(row.replicas() >= 0)
-                    <button class="plain" data-ask="scale-one" data-set-id="${row.fields().get("id")}"
+                    <button class="plain" data-dialog="scale-one" data-set-id="${row.fields().get("id")}"
                             data-set-version="${row.fields().get("version")}" data-set-replicas="${row.replicas()}"
-                            data-say-name="${row.health().name()}" disabled="${!may}">
+                            data-set-name="${row.health().name()}" disabled="${!may}">
                       Scale…
                     </button>
                   @endif
-                  <a class="less" href="/logs?service=${row.health().name()}">Logs</a>
+                  <a class="secondary" href="/logs?service=${row.health().name()}">Logs</a>
                 </td>
               </tr>
             @endfor
           </tbody>
         </table>
-        <div class="acts">
-          <button data-ask="restart-marked" data-marked disabled>Restart marked…</button>
+        <div class="actions">
+          <button data-dialog="restart-marked" data-marked disabled>Restart marked…</button>
           @if(!may || frame.may(UserRole.OPERATOR))
-            <button data-ask="remove-marked" data-marked disabled>Remove marked…</button>
+            <button data-dialog="remove-marked" data-marked disabled>Remove marked…</button>
           @endif
           @if(!may)
-            <span class="soft">needs the role operator</span>
+            <span class="muted">needs the role operator</span>
           @endif
         </div>
       @endif
@@ -107,7 +107,7 @@
         <input type="hidden" name="id">
         <input type="hidden" name="version">
         <input type="hidden" name="name">
-        <p data-said="name"></p>
+        <p data-text="name"></p>
         @template.replicas()
       `)
     @template.dialog(
@@ -119,7 +119,7 @@
       fields = Map.of(),
       content = @`
         <input type="hidden" name="services">
-        <p data-said="marked"></p>
+        <p data-text="marked"></p>
       `)
     @template.dialog(
       id = "remove-marked",
@@ -130,9 +130,9 @@
       fields = Map.of(),
       content = @`
         <input type="hidden" name="services">
-        <p data-said="marked"></p>
+        <p data-text="marked"></p>
         <p>Their volumes stay.</p>
-        <label>Type <b data-said="count"></b> <input name="name" autocomplete="off" required></label>
+        <label>Type <b data-text="count"></b> <input name="name" autocomplete="off" required></label>
       `)
   @endif
 `)

@@ -9,16 +9,16 @@
   crumb = @`<a href="/stacks">stacks</a> / ${view.name()}`,
   actions = @`
     <a class="btn" href="/stacks/${view.name()}/deploy">Change and deploy…</a>
-    <button data-ask="remove" disabled="${!may}">Remove…</button>
+    <button data-dialog="remove" disabled="${!may}">Remove…</button>
     @if(!may)
-      <span class="soft">needs the role operator</span>
+      <span class="muted">needs the role operator</span>
     @endif
   `,
   content = @`
     @if(!view.services().isEmpty())
-      <section class="part">
+      <section class="section">
         @template.heading(title = "Services", note = "trouble first")
-        <table class="fold">
+        <table class="responsive">
           <thead>
             <tr>
               <th>Name</th>
@@ -33,9 +33,9 @@
               <tr>
                 <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
                 <td class="wide">@template.serviceStatus(row = row)</td>
-                <td class="num" data-l="Run">${row.health().running()} / ${row.health().desired()}</td>
-                <td class="mono less">${row.image()}</td>
-                <td class="less">${row.ports()}</td>
+                <td class="num" data-label="Run">${row.health().running()} / ${row.health().desired()}</td>
+                <td class="mono secondary">${row.image()}</td>
+                <td class="secondary">${row.ports()}</td>
               </tr>
             @endfor
           </tbody>
@@ -43,17 +43,17 @@
       </section>
     @endif
     @if(!view.others().isEmpty())
-      <section class="part">
+      <section class="section">
         @template.heading(title = "What they use")
         <dl class="diff">
           @for(var resource : view.others())
             <dt>${resource.kind()}</dt>
-            <dd>${resource.name()} <span class="soft">${resource.description()}</span></dd>
+            <dd>${resource.name()} <span class="muted">${resource.description()}</span></dd>
           @endfor
         </dl>
       </section>
     @endif
-    <section class="part">
+    <section class="section">
       <header>
         <h2>Stack file</h2>
         @if(view.deployed().isPresent())
@@ -67,21 +67,23 @@
       </header>
       <div class="stack">
         @if(!view.changed().isEmpty())
-          <div class="diag">
-            <i class="m warn"></i>
+          <div class="diagnosis">
+            <i class="mark warn"></i>
             <p>
               <b>Changed by hand since: ${String.join(", ", view.changed())}.</b>
               <br>
-              <span class="soft">The next deploy sets that back.</span>
+              <span class="muted">The next deploy sets that back.</span>
             </p>
           </div>
         @endif
         @if(view.deployed().isEmpty())
-          <p class="soft">It was deployed before the cluster kept stack files. The next deploy brings its file here.</p>
+          <p class="muted">
+            It was deployed before the cluster kept stack files. The next deploy brings its file here.
+          </p>
         @elseif(!may)
-          <p class="soft">It can have values of environment variables in it: the role operator may read it.</p>
+          <p class="muted">It can have values of environment variables in it: the role operator may read it.</p>
         @elseif(view.deployed().get().files().isEmpty())
-          <p class="soft">The last deploy did not bring its file.</p>
+          <p class="muted">The last deploy did not bring its file.</p>
         @endif
         @if(view.deployed().isPresent())
           @for(var file : view.deployed().get().files())
@@ -89,7 +91,7 @@
             @if(file.getLeftOut().isEmpty())
               @template.numberedLines(text = file.getText())
             @else
-              <p class="soft">Not kept, as ${file.getLeftOut()}.</p>
+              <p class="muted">Not kept, as ${file.getLeftOut()}.</p>
             @endif
           @endfor
         @endif
@@ -109,10 +111,10 @@
             <tbody>
               @for(var row : view.services())
                 <tr>
-                  <td class="one">
-                    <i class="m ${row.health().running() > 0 ? "bad" : "off"}"></i><b>${row.health().name()}</b>
+                  <td class="nowrap">
+                    <i class="mark ${row.health().running() > 0 ? "bad" : "off"}"></i><b>${row.health().name()}</b>
                   </td>
-                  <td class="soft">${row.health().running()} tasks stop</td>
+                  <td class="muted">${row.health().running()} tasks stop</td>
                 </tr>
               @endfor
             </tbody>

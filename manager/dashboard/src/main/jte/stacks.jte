@@ -6,12 +6,12 @@
   frame = frame,
   actions = @`<a class="btn" href="/deploy">Deploy a stack file…</a>`,
   content = @`
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Stacks", note = "trouble first")
       <div class="stack">
         @template.filter(filter = view.stacks().filter(), what = "name")
         @if(!view.stacks().rows().isEmpty())
-          <table class="fold">
+          <table class="responsive">
             <thead>
               <tr>
                 <th>Name</th>
@@ -26,12 +26,12 @@
                 <tr>
                   <th scope="row"><a href="/stacks/${row.name()}">${row.name()}</a></th>
                   <td class="wide">@template.status(mark = row.mark(), text = row.status())</td>
-                  <td class="num" data-l="Services">${row.services()}</td>
-                  <td class="num" data-l="Run">${row.running()} / ${row.desired()}</td>
-                  <td data-l="Deployed">@if(row.deployed().isPresent())
+                  <td class="num" data-label="Services">${row.services()}</td>
+                  <td class="num" data-label="Run">${row.running()} / ${row.desired()}</td>
+                  <td data-label="Deployed">@if(row.deployed().isPresent())
                     @template.clock(time = row.deployed().get())
                     @if(!row.by().isEmpty())
-                      <span class="soft">by ${row.by()}</span>
+                      <span class="muted">by ${row.by()}</span>
                     @endif
                   @endif</td>
                 </tr>

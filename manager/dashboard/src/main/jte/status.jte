@@ -1,4 +1,4 @@
 @import dev.muster.manager.dashboard.view.Mark
 @param Mark mark
 @param String text
-<i class="m ${mark.css()}"></i><span>${text}</span>
+<i class="mark ${mark.css()}"></i><span>${text}</span>

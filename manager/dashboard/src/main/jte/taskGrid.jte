@@ -1,14 +1,14 @@
 @import dev.muster.manager.dashboard.view.TaskGrid
 @param TaskGrid grid
-<table class="roll">
+<table class="task-grid">
   <colgroup>
     <col class="name">
-    <col class="sum">
+    <col class="count">
     <col span="${grid.columns().size() + 1}">
   </colgroup>
   <thead>
     <tr>
-      <th><span class="vh">Service</span></th>
+      <th><span class="sr-only">Service</span></th>
       <td></td>
       @for(var node : grid.columns())
         <th scope="col">
@@ -23,7 +23,7 @@
         </th>
       @endfor
       <th scope="col">
-        <span class="v">no node</span>
+        <span class="vertical">no node</span>
         <small>waiting</small>
       </th>
     </tr>
@@ -31,15 +31,15 @@
   <tbody>
     @for(int r = 0; r < grid.rows().size(); r++)
       !{var row = grid.rows().get(r);}
-      <tr class="${row.highlighted() ? "lit" : null}">
+      <tr class="${row.highlighted() ? "highlighted" : null}">
         <th scope="row"><a href="/services/${row.service().name()}">${row.service().name()}</a></th>
-        <td class="num ${row.service().mark().isTrouble() ? "" : "soft"}">
+        <td class="num ${row.service().mark().isTrouble() ? "" : "muted"}">
           ${row.service().running()} / ${row.service().desired()}
         </td>
         @for(int n = 0; n < row.cells().size(); n++)
           @if(!grid.columns().get(n).gone().isEmpty())
             @if(r == 0)
-              <td class="gone" rowspan="${grid.rows().size()}"><span>${grid.columns().get(n).gone()}</span></td>
+              <td class="inactive" rowspan="${grid.rows().size()}"><span>${grid.columns().get(n).gone()}</span></td>
             @endif
           @else
             <td>@template.dots(dots = row.cells().get(n))</td>
@@ -56,5 +56,5 @@
   </tfoot>
 </table>
 @if(grid.more() > 0)
-  <p class="soft"><a href="/services">${grid.more()} more services</a></p>
+  <p class="muted"><a href="/services">${grid.more()} more services</a></p>
 @endif

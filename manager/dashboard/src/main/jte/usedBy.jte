@@ -1,7 +1,7 @@
 @import dev.muster.manager.dashboard.view.UsedBy
 @param UsedBy users
 @if(users.isNone())
-  <i class="m off"></i><span class="soft">not used</span>
+  <i class="mark off"></i><span class="muted">not used</span>
 @else
   <span>
     @for(int i = 0; i < users.services().size(); i++)
@@ -9,7 +9,7 @@
       <a href="/services/${name}">${name}</a>${i + 1 < users.services().size() ? "," : ""}
     @endfor
     @if(users.more() > 0)
-      <span class="soft">and ${users.more()} more</span>
+      <span class="muted">and ${users.more()} more</span>
     @endif
   </span>
 @endif

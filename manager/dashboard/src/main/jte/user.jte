@@ -6,20 +6,20 @@
   frame = frame,
   crumb = @`<a href="/users">Users</a> / ${view.user().name()}`,
   actions = @`
-    <button data-ask="role">Change role…</button>
-    <button data-ask="link">New password…</button>
-    <button data-ask="sign-out">Sign out everywhere…</button>
-    <button data-ask="remove">Remove…</button>
+    <button data-dialog="role">Change role…</button>
+    <button data-dialog="link">New password…</button>
+    <button data-dialog="sign-out">Sign out everywhere…</button>
+    <button data-dialog="remove">Remove…</button>
   `,
   content = @`
-    <section class="part">
+    <section class="section">
       <header>
         <h2>Changes</h2>
         <p>by ${view.user().name()}, newest first</p>
       </header>
       <div class="stack">
         @if(view.done().isEmpty())
-          <p class="soft">There are none yet.</p>
+          <p class="muted">There are none yet.</p>
         @else
           @template.auditEntries(entries = view.done())
           <p><a href="/audit?actor=${view.user().name()}">All of it</a></p>

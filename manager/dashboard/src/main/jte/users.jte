@@ -6,23 +6,23 @@
 @template.frame(
   frame = frame,
   actions = @`
-    <button data-ask="add">Add somebody…</button>
+    <button data-dialog="add">Add somebody…</button>
     <a class="btn" href="/audit">Audit</a>
   `,
   content = @`
-    <section class="part">
+    <section class="section">
       @template.heading(title = "People")
       <div class="stack">
         @if(!view.users().rows().isEmpty())
           @template.filter(filter = view.users().filter(), what = "name, role")
-          <table class="fold">
+          <table class="responsive">
             <thead>
               <tr>
                 <th>Name</th>
                 <th>Role</th>
                 <th class="num">Last login</th>
                 <th class="num">Account since</th>
-                <th><span class="vh">Action</span></th>
+                <th><span class="sr-only">Action</span></th>
               </tr>
             </thead>
             <tbody>
@@ -30,16 +30,17 @@
                 <tr>
                   <th scope="row"><a href="/users/${row.name()}">${row.name()}</a></th>
                   <td>${row.role()}</td>
-                  <td class="num" data-l="Last login">
+                  <td class="num" data-label="Last login">
                     @if(row.lastLogin().isPresent())
                       @template.age(age = row.lastLogin().get()) ago
                     @else
-                      <span class="soft">never</span>
+                      <span class="muted">never</span>
                     @endif
                   </td>
-                  <td class="num" data-l="Account since">${row.created().dateTime()}</td>
+                  <td class="num" data-label="Account since">${row.created().dateTime()}</td>
                   <td class="num">
-                    <button class="plain" data-borrow="role" data-from="/users/${row.name()}">Change role…</button>
+                    <button class="plain" data-remote-dialog="role"
+                            data-from="/users/${row.name()}">Change role…</button>
                   </td>
                 </tr>
               @endfor
@@ -49,14 +50,14 @@
         @template.pager(page = view.users(), what = "people")
       </div>
     </section>
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Links")
-      <div class="acts">
+      <div class="actions">
         <p>
           A link from <code>muster dashboard</code> signs in as root, an admin without an account.
           <a href="/audit?actor=root&amp;action=Login">Logins by link</a>
         </p>
-        <button data-ask="end-links">Sign out root…</button>
+        <button data-dialog="end-links">Sign out root…</button>
       </div>
     </section>
     @template.dialog(
@@ -67,7 +68,7 @@
       button = "Sign out",
       fields = Map.of("user", "root"),
       content = @`<p>If you came in by a link, your session ends too.</p>`)
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Roles")
       <dl class="diff">
         <dt>viewer</dt>
@@ -97,6 +98,6 @@
           Password
           <input name="password" type="password" autocomplete="new-password" placeholder="empty: make a link instead">
         </label>
-        <p class="soft">With a link, which works once within a day, people choose their password themselves.</p>
+        <p class="muted">With a link, which works once within a day, people choose their password themselves.</p>
       `)
   `)

@@ -8,7 +8,7 @@
   frame = frame,
   crumb = @`<a href="/volumes">Volumes</a> / ${view.name()}`,
   content = @`
-    <section class="part">
+    <section class="section">
       <header>
         <h2>Data</h2>
         <p>
@@ -20,15 +20,15 @@
         </p>
       </header>
       @if(view.locations().isEmpty())
-        <p class="soft">There is nothing in it yet.</p>
+        <p class="muted">There is nothing in it yet.</p>
       @else
         <div class="stack">
-          <table class="fold">
+          <table class="responsive">
             <thead>
               <tr>
                 <th>Node</th>
                 <th>State</th>
-                <th><span class="vh">Action</span></th>
+                <th><span class="sr-only">Action</span></th>
               </tr>
             </thead>
             <tbody>
@@ -40,19 +40,19 @@
                     <form data-path="/do/volume-size">
                       @template.fields(fields = location.fields())
                       <button class="plain">Size</button><%--
-                    --%></form><button class="plain" data-ask="remove-${location.node().id()}">Remove…</button>
+                    --%></form><button class="plain" data-dialog="remove-${location.node().id()}">Remove…</button>
                   @endif</td>
                 </tr>
               @endfor
             </tbody>
           </table>
           @if(view.more() > 0)
-            <p class="soft">and ${view.more()} more nodes</p>
+            <p class="muted">and ${view.more()} more nodes</p>
           @endif
         </div>
       @endif
     </section>
-    <section class="part">
+    <section class="section">
       @template.heading(title = "Used by")
       <div>@template.usedBy(users = view.users())</div>
     </section>

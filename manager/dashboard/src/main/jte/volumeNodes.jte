@@ -1,18 +1,18 @@
 @import dev.muster.manager.dashboard.view.VolumesView
 @param VolumesView.Row row
 @if(row.nodes().isEmpty())
-  <span class="soft">no node</span>
+  <span class="muted">no node</span>
 @endif
 @for(int i = 0; i < row.nodes().size(); i++)
   !{var node = row.nodes().get(i);}
   !{var comma = i + 1 < row.nodes().size() ? "," : "";}
   @if(node.mark().isTrouble())
-    <i class="m ${node.mark().css()}"></i><a href="/nodes/${node.id()}">${node.name()}</a>
-    <span class="soft">${node.status()}</span>${comma}
+    <i class="mark ${node.mark().css()}"></i><a href="/nodes/${node.id()}">${node.name()}</a>
+    <span class="muted">${node.status()}</span>${comma}
   @else
     <a href="/nodes/${node.id()}">${node.name()}</a>${comma}
   @endif
 @endfor
 @if(row.more() > 0)
-  <span class="soft">and ${row.more()} more</span>
+  <span class="muted">and ${row.more()} more</span>
 @endif

@@ -3,12 +3,12 @@
 @param Frame frame
 @param VolumesView view
 @template.frame(frame = frame, content = @`
-  <section class="part">
+  <section class="section">
     @template.heading(title = "Volumes", note = "Each is on the disk of a node.")
     <div class="stack">
       @template.filter(filter = view.volumes().filter(), what = "name, service, node")
       @if(!view.volumes().rows().isEmpty())
-        <table class="fold">
+        <table class="responsive">
           <thead>
             <tr>
               <th>Name</th>
@@ -25,7 +25,7 @@
                   @template.volumeNodes(row = row)
                 </td>
                 <td class="wide">@template.usedBy(users = row.users())</td>
-                <td class="less">${row.driver()}</td>
+                <td class="secondary">${row.driver()}</td>
               </tr>
             @endfor
           </tbody>

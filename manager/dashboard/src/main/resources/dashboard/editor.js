@@ -25,7 +25,7 @@ function mistakes() {
 
 /** Draws the layer under the text: the lines, with a mark on those that have errors. */
 function number() {
-  const wrong = mistakes();
+  const errors = mistakes();
   for (const area of files()) {
     const lines = area.value.split('\n');
     area.rows = Math.max(20, lines.length);
@@ -33,15 +33,15 @@ function number() {
     area.parentElement?.querySelector('ol')?.replaceChildren(...lines.map((text, i) => {
       const item = document.createElement('li');
       item.textContent = text;
-      const mistake = wrong.get(`${area.dataset.name}:${i + 1}`);
+      const mistake = errors.get(`${area.dataset.name}:${i + 1}`);
       if (mistake !== undefined) {
         item.className = 'err';
         const mark = document.createElement('i');
-        mark.className = 'm bad';
-        const says = document.createElement('em');
-        says.textContent = mistake;
+        mark.className = 'mark bad';
+        const note = document.createElement('em');
+        note.textContent = mistake;
         item.prepend(mark);
-        item.append(says);
+        item.append(note);
       }
       return item;
     }));
@@ -74,35 +74,35 @@ function variables() {
 }
 
 /** The sentence on top says what the deploy would do. */
-function say() {
-  const plan = document.querySelector('#plan [data-say]');
-  const sentence = document.querySelector('.say h1');
-  const mark = document.querySelector('.say > .m');
+function updateSummary() {
+  const plan = document.querySelector('#plan [data-summary]');
+  const sentence = document.querySelector('.summary h1');
+  const mark = document.querySelector('.summary > .mark');
   if (!(plan instanceof HTMLElement) || !sentence || !mark) return;
-  sentence.textContent = plan.dataset.say || '';
-  mark.className = `m ${plan.dataset.mark}`;
+  sentence.textContent = plan.dataset.summary || '';
+  mark.className = `mark ${plan.dataset.mark}`;
 }
 
-const told = new MutationObserver(() => { say(); number(); variables(); });
+const observer = new MutationObserver(() => { updateSummary(); number(); variables(); });
 
 document.addEventListener('shown', () => {
   const plan = document.getElementById('plan');
   if (!plan) return;
-  told.observe(plan, { childList: true });
-  if (!document.querySelector('#deploy .edit li')) { variables(); number(); }
-  say();
+  observer.observe(plan, { childList: true });
+  if (!document.querySelector('#deploy .editor li')) { variables(); number(); }
+  updateSummary();
 });
 
 document.addEventListener('input', event => {
   const form = /** @type {Element} */ (event.target).closest('#deploy');
   if (!(form instanceof HTMLFormElement)) return;
   if (event.target instanceof HTMLTextAreaElement) { variables(); number(); }
-  form.querySelector(':scope > .wrong')?.setAttribute('hidden', '');
+  form.querySelector(':scope > .error')?.setAttribute('hidden', '');
   // The preview no longer matches what would be deployed.
   form.querySelector('[name=previewed]')?.setAttribute('disabled', '');
   clearTimeout(later);
   later = setTimeout(() => {
-    const look = form.querySelector('[data-preview]');
-    if (form.checkValidity() && look instanceof HTMLButtonElement && !look.disabled) look.click();
+    const button = form.querySelector('[data-preview]');
+    if (form.checkValidity() && button instanceof HTMLButtonElement && !button.disabled) button.click();
   }, PAUSE_MS);
 });

@@ -1,7 +1,7 @@
 // Extra behaviour of forms: the equivalent command is updated as the user types, and can be copied. Lists can open the
 // dialogs of the pages that they link to.
 // @ts-check
-import { proof } from './door.js';
+import { sessionHeader } from './session.js';
 
 /**
  * Quotes a text for a shell.
@@ -37,7 +37,7 @@ function keyed(form, prefix) {
  * line of the value, or `other` if the value is empty; {prefix*?--flag $} gives it for each field with the prefix.
  * @param {HTMLFormElement} form
  */
-function tell(form) {
+function updateCommand(form) {
   const fields = new FormData(form);
   for (const code of form.querySelectorAll('[data-command]')) {
     if (!(code instanceof HTMLElement)) continue;
@@ -75,9 +75,9 @@ document.addEventListener('input', event => {
   const form = /** @type {Element} */ (event.target).closest('form');
   if (!form) return;
   confirmZero(form);
-  tell(form);
+  updateCommand(form);
 });
-document.addEventListener('shown', () => document.querySelectorAll('form').forEach(tell));
+document.addEventListener('shown', () => document.querySelectorAll('form').forEach(updateCommand));
 
 document.addEventListener('click', async event => {
   const button = /** @type {Element} */ (event.target).closest('[data-copy]');
@@ -99,26 +99,26 @@ document.addEventListener('click', async event => {
  */
 export async function values(form) {
   /** @type {Record<string, string>} */
-  const said = {};
+  const fields = {};
   for (const [name, value] of new FormData(form)) {
     if (value instanceof File) {
       const bytes = new Uint8Array(await value.arrayBuffer());
       let text = '';
       for (let at = 0; at < bytes.length; at += 8192) text += String.fromCharCode(...bytes.subarray(at, at + 8192));
-      said[name] = btoa(text);
+      fields[name] = btoa(text);
     } else if (!unchanged(form, name)) {
-      said[name] = value;
+      fields[name] = value;
     }
   }
-  return said;
+  return fields;
 }
 
 /** @param {HTMLDialogElement} dialog */
 function open(dialog) {
-  for (const old of document.querySelectorAll('[data-borrowed]')) old.remove();
-  dialog.dataset.borrowed = '';
+  for (const old of document.querySelectorAll('[data-temporary]')) old.remove();
+  dialog.dataset.temporary = '';
   document.body.append(dialog);
-  dialog.querySelectorAll('form').forEach(tell);
+  dialog.querySelectorAll('form').forEach(updateCommand);
   dialog.showModal();
 }
 
@@ -128,7 +128,7 @@ function open(dialog) {
  */
 export function reveal(html) {
   const dialog = document.createElement('dialog');
-  dialog.innerHTML = html + '<div class="acts"><button type="button" data-close autofocus>Close <kbd>Esc</kbd></button></div>';
+  dialog.innerHTML = html + '<div class="actions"><button type="button" data-close autofocus>Close <kbd>Esc</kbd></button></div>';
   for (const code of dialog.querySelectorAll('[data-link]')) {
     if (code instanceof HTMLElement) code.textContent = location.origin + code.dataset.link;
   }
@@ -141,8 +141,8 @@ export function reveal(html) {
  * @param {string} address
  * @param {string} name
  */
-async function borrow(address, name) {
-  const answer = await fetch('/view' + address, { headers: proof() });
+async function openRemoteDialog(address, name) {
+  const answer = await fetch('/view' + address, { headers: sessionHeader() });
   const dialog = new DOMParser().parseFromString(await answer.text(), 'text/html').getElementById(name);
   if (!(dialog instanceof HTMLDialogElement)) {
     location.assign(address);
@@ -152,6 +152,6 @@ async function borrow(address, name) {
 }
 
 document.addEventListener('click', event => {
-  const button = /** @type {HTMLElement | null} */ (/** @type {Element} */ (event.target).closest('[data-borrow]'));
-  if (button) borrow(button.dataset.from || '', button.dataset.borrow || '');
+  const button = /** @type {HTMLElement | null} */ (/** @type {Element} */ (event.target).closest('[data-remote-dialog]'));
+  if (button) openRemoteDialog(button.dataset.from || '', button.dataset.remoteDialog || '');
 });

@@ -2,22 +2,22 @@
 // @ts-check
 import './editor.js';
 import './services.js';
-import './towers.js';
+import './columns.js';
 import { reveal, values } from './forms.js';
-import { arrive, enter, escaped, proof, refusal, showBack, showGone, showLogin } from './door.js';
+import { signInFromAddress, signIn, escaped, sessionHeader, errorPage, hideUnreachable, showUnreachable, showLogin } from './session.js';
 
 /** @type {{ morph(old: Element, html: string, options: object): void }} */
 const morpher = /** @type {any} */ (globalThis).Idiomorph;
-const PULSE_MS = 2000;
+const POLL_MS = 2000;
 const MAX_PAUSE_MS = 15000;
 
 let tag = '';
 let failures = 0;
 /** @type {AbortController | undefined} */
-let underWay;
+let inFlight;
 /** @type {number | undefined} */
 let next;
-let going = false;
+let afterG = false;
 
 /**
  * Whether a poll may update an element. It may not update a form that is being edited, an open dialog, the notice of
@@ -64,19 +64,19 @@ function stale() {
   document.body.classList.add('stale');
   const live = document.getElementById('live');
   if (live) live.textContent = 'as of';
-  if (failures > 1) showGone();
+  if (failures > 1) showUnreachable();
 }
 
 async function refresh() {
   clearTimeout(next);
-  underWay?.abort();
-  underWay = new AbortController();
-  const mine = underWay;
-  const limit = setTimeout(() => mine.abort(), 10000);
+  inFlight?.abort();
+  inFlight = new AbortController();
+  const request = inFlight;
+  const limit = setTimeout(() => request.abort(), 10000);
   try {
     const answer = await fetch('/view' + location.pathname + location.search, {
-      signal: mine.signal,
-      headers: { ...proof(), 'If-None-Match': tag },
+      signal: request.signal,
+      headers: { ...sessionHeader(), 'If-None-Match': tag },
     });
     if (answer.status === 401) return document.querySelector('[data-login]') ? undefined : showLogin();
     // The manager serves a plain page that explains why it is unavailable, and that returns here automatically.
@@ -86,26 +86,26 @@ async function refresh() {
       if (answer.ok || answer.status === 404 || answer.status === 403) {
         tag = answer.headers.get('ETag') || '';
         const title = answer.status === 404 ? 'There is nothing here.' : 'This is not for you to see.';
-        show(answer.ok ? text : refusal(title, JSON.parse(text).message));
-        const who = document.getElementById('who');
+        show(answer.ok ? text : errorPage(title, JSON.parse(text).message));
+        const who = document.getElementById('user');
         if (who) who.textContent = answer.headers.get('Muster-User');
       } else {
         throw new Error(text);
       }
     }
     failures = 0;
-    const old = document.getElementById('standing')?.dataset.closed === 'true';
+    const old = document.getElementById('banner')?.dataset.readOnly === 'true';
     document.body.classList.toggle('stale', old);
-    showBack();
+    hideUnreachable();
     const live = document.getElementById('live');
     if (live) live.textContent = old ? 'as of' : 'live';
   } catch {
-    if (mine !== underWay) return;
+    if (request !== inFlight) return;
     stale();
   } finally {
     clearTimeout(limit);
   }
-  const pause = failures ? Math.min(MAX_PAUSE_MS, 1000 * 2 ** (failures - 1)) : PULSE_MS;
+  const pause = failures ? Math.min(MAX_PAUSE_MS, 1000 * 2 ** (failures - 1)) : POLL_MS;
   next = setTimeout(() => { if (!document.hidden) refresh(); }, pause);
 }
 
@@ -120,7 +120,7 @@ async function act(path, fields) {
   try {
     answer = await fetch(path, {
       method: 'POST',
-      headers: proof(),
+      headers: sessionHeader(),
       body: JSON.stringify(fields),
     });
   } catch {
@@ -129,10 +129,10 @@ async function act(path, fields) {
   if (answer.headers.get('Content-Type')?.startsWith('text/html')) {
     reveal(await answer.text());
   } else {
-    const told = await answer.json();
-    if (!answer.ok) return told.message;
-    showDone(told);
-    if (fields.then === 'sign-in') await enter({ name: String(fields.user).trim(), password: fields.password });
+    const result = await answer.json();
+    if (!answer.ok) return result.message;
+    showDone(result);
+    if (fields.then === 'sign-in') await signIn({ name: String(fields.user).trim(), password: fields.password });
   }
   refresh();
   return '';
@@ -145,25 +145,25 @@ async function preview() {
   if (!(form instanceof HTMLFormElement) || !plan || !form.reportValidity()) return;
   const answer = await fetch('/do/preview', {
     method: 'POST',
-    headers: proof(),
+    headers: sessionHeader(),
     body: JSON.stringify(Object.fromEntries(new FormData(form))),
   });
   const text = await answer.text();
-  plan.innerHTML = answer.ok ? text : `<p class="wrong">${escaped(JSON.parse(text).message)}</p>`;
+  plan.innerHTML = answer.ok ? text : `<p class="error">${escaped(JSON.parse(text).message)}</p>`;
 }
 
-/** @param {{ said: string, back: string, path: string, fields: Record<string, string> }} done */
+/** @param {{ message: string, undoLabel: string, path: string, fields: Record<string, string> }} done */
 function showDone(done) {
   const toast = /** @type {HTMLElement | null} */ (document.querySelector('.toast'));
   const text = toast?.querySelector('span');
   const button = toast?.querySelector('button');
   if (!toast || !text || !button) return;
-  text.textContent = done.said;
-  button.textContent = done.back || 'Close';
+  text.textContent = done.message;
+  button.textContent = done.undoLabel || 'Close';
   button.onclick = async () => {
     toast.hidden = true;
-    const wrong = done.path ? await act(done.path, done.fields) : '';
-    if (wrong) showDone({ said: wrong, back: '', path: '', fields: {} });
+    const error = done.path ? await act(done.path, done.fields) : '';
+    if (error) showDone({ message: error, undoLabel: '', path: '', fields: {} });
   };
   toast.hidden = false;
 }
@@ -182,9 +182,9 @@ document.addEventListener('click', event => {
     event.preventDefault();
     go(link.href);
   }
-  const ask = /** @type {HTMLElement | null} */ (target.closest('[data-ask]'));
-  if (ask) {
-    const dialog = document.getElementById(ask.dataset.ask || '');
+  const opener = /** @type {HTMLElement | null} */ (target.closest('[data-dialog]'));
+  if (opener) {
+    const dialog = document.getElementById(opener.dataset.dialog || '');
     if (dialog instanceof HTMLDialogElement) dialog.showModal();
   }
   if (target.closest('[data-preview]')) preview();
@@ -202,8 +202,8 @@ document.addEventListener('keydown', event => {
   const single = document.getElementById('single');
   if (single instanceof HTMLInputElement && !single.checked) return;
   /** @type {HTMLElement | null} */
-  const link = going ? document.querySelector(`[data-go="${CSS.escape(event.key)}"]`) : null;
-  going = event.key === 'g';
+  const link = afterG ? document.querySelector(`[data-go="${CSS.escape(event.key)}"]`) : null;
+  afterG = event.key === 'g';
   /** @type {HTMLElement | null} */
   const filter = document.querySelector('input[type=search]');
   if (link) {
@@ -215,7 +215,7 @@ document.addEventListener('keydown', event => {
     event.preventDefault();
     filter.focus();
   } else if (event.key === 'j' || event.key === 'k') {
-    const rows = [...document.querySelectorAll('.probs li, tbody tr')].map(row => row.querySelector('a'));
+    const rows = [...document.querySelectorAll('.problems li, tbody tr')].map(row => row.querySelector('a'));
     const links = rows.filter(row => row !== null);
     const at = links.findIndex(row => row === document.activeElement);
     links[Math.max(0, at + (event.key === 'j' ? 1 : -1))]?.focus();
@@ -234,8 +234,8 @@ document.addEventListener('submit', async event => {
   event.preventDefault();
   const form = /** @type {HTMLFormElement} */ (event.target);
   if ('login' in form.dataset) {
-    const wrong = await enter(Object.fromEntries(new FormData(form)));
-    if (wrong) showLogin(wrong);
+    const error = await signIn(Object.fromEntries(new FormData(form)));
+    if (error) showLogin(error);
     else refresh();
     return;
   }
@@ -250,20 +250,20 @@ document.addEventListener('submit', async event => {
   buttons.forEach(button => { button.disabled = true; });
   const button = /** @type {HTMLButtonElement | null} */ (/** @type {SubmitEvent} */ (event).submitter);
   const fields = { ...await values(form), ...(button?.name && { [button.name]: button.value }) };
-  const wrong = await act(form.dataset.path, fields);
+  const error = await act(form.dataset.path, fields);
   buttons.forEach(button => { button.disabled = false; });
-  const place = /** @type {HTMLElement | null} */ (form.querySelector('.wrong'));
+  const place = /** @type {HTMLElement | null} */ (form.querySelector('.error'));
   if (place) {
-    place.textContent = wrong;
-    place.hidden = !wrong;
-  } else if (wrong) {
-    reveal(`<h2>${escaped(wrong)}</h2>`);
+    place.textContent = error;
+    place.hidden = !error;
+  } else if (error) {
+    reveal(`<h2>${escaped(error)}</h2>`);
   }
-  if (!wrong) form.closest('dialog')?.close();
-  if (wrong && form.id === 'deploy') preview();
-  if (!wrong && form.id === 'deploy') go('/stacks/' + encodeURIComponent(String(new FormData(form).get('stack'))));
+  if (!error) form.closest('dialog')?.close();
+  if (error && form.id === 'deploy') preview();
+  if (!error && form.id === 'deploy') go('/stacks/' + encodeURIComponent(String(new FormData(form).get('stack'))));
 });
 
 addEventListener('popstate', () => { tag = ''; refresh(); });
 document.addEventListener('visibilitychange', () => { if (!document.hidden) refresh(); });
-arrive().then(signedIn => { if (signedIn) refresh(); });
+signInFromAddress().then(signedIn => { if (signedIn) refresh(); });

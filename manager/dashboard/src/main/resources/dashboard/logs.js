@@ -3,7 +3,7 @@
 
 const MAX_LINES = 5000;
 const LANES = 8;
-const CUT_SECONDS = 10;
+const GAP_SECONDS = 10;
 const DAY_SECONDS = 86400;
 const RETRY_MS = 2000;
 const NEAR_BEGIN_PX = 200;
@@ -60,13 +60,13 @@ function row(line, lanes) {
   const who = line.who || '';
   if (lanes) item.append(element('i', '', `lane n${lane(who)} ${line.end || ''}`));
   item.append(element('time', line.time || ''));
-  if (lanes) item.append(element('span', who.startsWith(log.stack) ? who.slice(log.stack.length) : who, 'who'));
+  if (lanes) item.append(element('span', who.startsWith(log.stack) ? who.slice(log.stack.length) : who, 'task'));
   const text = document.createElement('span');
   for (const [piece, css, hit] of line.text || []) {
     text.append(css || hit ? element(hit ? 'mark' : 'span', piece, css) : piece);
   }
   item.append(text);
-  item.className = `${line.error ? 'err' : ''} ${line.near || line.end ? 'near' : ''}`.trim();
+  item.className = `${line.error ? 'err' : ''} ${line.near || line.end ? 'context' : ''}`.trim();
   item.dataset.place = line.place;
   if (line.end) item.dataset.end = line.who;
   return item;
@@ -87,15 +87,15 @@ function later(gap) {
  * Inserts a separator before a line: always for a new day, and in search results also for a gap of some seconds.
  * @param {Element | null} item
  */
-function seam(item) {
+function separate(item) {
   if (!item || !placeOf(item) || !document.getElementById('log')) return;
-  if (item.previousElementSibling?.matches('.cut:not([data-place])')) item.previousElementSibling.remove();
+  if (item.previousElementSibling?.matches('.separator:not([data-place])')) item.previousElementSibling.remove();
   const above = placeOf(item.previousElementSibling) ? item.previousElementSibling : null;
   const day = Math.floor(seconds(item) / DAY_SECONDS);
   const dayAbove = Math.floor((above ? seconds(above) : Date.now() / 1000) / DAY_SECONDS);
   const gap = above ? seconds(item) - seconds(above) : 0;
-  if (day !== dayAbove) item.before(element('li', new Date(seconds(item) * 1000).toISOString().slice(0, 10), 'cut'));
-  else if (words() && gap >= CUT_SECONDS) item.before(element('li', later(gap), 'cut'));
+  if (day !== dayAbove) item.before(element('li', new Date(seconds(item) * 1000).toISOString().slice(0, 10), 'separator'));
+  else if (words() && gap >= GAP_SECONDS) item.before(element('li', later(gap), 'separator'));
 }
 
 /**
@@ -114,16 +114,16 @@ function put(list, item) {
   if (!(list instanceof Element) || list.matches('.log')) {
     let below = item.nextElementSibling;
     while (below && !placeOf(below)) below = below.nextElementSibling;
-    seam(item);
-    seam(below);
+    separate(item);
+    separate(below);
   }
 }
 
 /** The head of the list: a number for each lane. */
-function heads() {
+function updateHeader() {
   const count = Math.max(1, Math.min(LANES, log.tasks.length));
   const head = element('li', '', 'lanes');
-  const numbers = element('span', '', 'heads');
+  const numbers = element('span', '', 'lane-numbers');
   for (let i = 1; i <= count; i++) numbers.append(element('span', String(i)));
   head.append(numbers, element('span', 'UTC', 'utc'), element('span', 'Task'), element('span', ''));
   const list = document.getElementById('log');
@@ -134,14 +134,14 @@ function heads() {
 }
 
 /** Writes into the page's first sentence what was found and what is missing. Polls reset that sentence. */
-function say() {
+function updateSummary() {
   const list = document.getElementById('log');
   const main = document.getElementById('main');
-  const sentence = main?.querySelector('.say h1');
+  const sentence = main?.querySelector('.summary h1');
   const state = document.querySelector('#log-state span');
   if (!list || !main || !sentence || !state) return;
   if (log.read && words()) {
-    const found = list.querySelectorAll(':scope > [data-place]:not(.near, .cut)').length;
+    const found = list.querySelectorAll(':scope > [data-place]:not(.context, .separator)').length;
     const lines = found === 1 ? 'line' : 'lines';
     const count = found ? `${log.older ? 'The newest ' : ''}${found} ${lines}` : 'No line';
     sentence.textContent = `${count} ${words()}.`;
@@ -152,8 +152,8 @@ function say() {
     more.textContent = `Lines are missing: ${[...log.warnings].join(', ')}.`;
     sentence.after(more);
     main.dataset.mark = 'warn';
-    const mark = main.querySelector('.say > .m');
-    if (mark) mark.className = 'm warn';
+    const mark = main.querySelector('.summary > .mark');
+    if (mark) mark.className = 'mark warn';
   }
   const button = document.querySelector('[data-pause]');
   if (button?.firstChild) button.firstChild.textContent = log.paused ? 'Continue ' : 'Pause ';
@@ -161,8 +161,8 @@ function say() {
   if (!log.read) now = 'Reading …';
   if (log.paused) now = 'Paused. New lines wait.';
   if (state.textContent !== now) state.textContent = now;
-  const mark = document.querySelector('#log-state .m');
-  if (mark) mark.className = `m ${log.paused || (log.read && !follows()) ? 'off' : 'run'}`;
+  const mark = document.querySelector('#log-state .mark');
+  if (mark) mark.className = `mark ${log.paused || (log.read && !follows()) ? 'off' : 'run'}`;
 }
 
 /**
@@ -188,15 +188,15 @@ function begin(list, lines) {
  * Scrolls to the end, and limits the lines to a number that a browser can handle.
  * @param {HTMLElement} list
  */
-function settle(list) {
+function trimAndScroll(list) {
   if (list.id !== 'log') return;
   while (list.childElementCount > MAX_LINES) {
     list.children[1].remove();
     log.older = true;
   }
-  if (log.tasks.length && list.querySelectorAll('.heads span').length !== Math.min(LANES, log.tasks.length)) heads();
+  if (log.tasks.length && list.querySelectorAll('.lane-numbers span').length !== Math.min(LANES, log.tasks.length)) updateHeader();
   if (!log.paused) list.scrollTop = list.scrollHeight;
-  say();
+  updateSummary();
 }
 
 /**
@@ -206,7 +206,7 @@ function settle(list) {
 async function lines(answer, take) {
   if (!answer.ok || !answer.body) {
     log.warnings.add((await answer.json()).message);
-    say();
+    updateSummary();
     return;
   }
   const text = answer.body.pipeThrough(new TextDecoderStream()).getReader();
@@ -239,14 +239,14 @@ async function read(list, address, signal) {
         page = undefined;
         if (list.id === 'log') Object.assign(log, { older: line.older, newer: false, read: true });
       } else if (line.left) {
-        const note = element('li', `${line.left.toLocaleString('en')} lines left out`, 'cut');
+        const note = element('li', `${line.left.toLocaleString('en')} lines left out`, 'separator');
         note.dataset.place = `${placeOf(list.lastElementChild)}~`;
         list.append(note);
       } else if (page) page.push(line);
       else put(list, row(line, list.id === 'log'));
     }
     if (list.id === 'log') log.warnings = warnings;
-    if (all.length) settle(list);
+    if (all.length) trimAndScroll(list);
   });
 }
 
@@ -271,15 +271,15 @@ async function readOlder() {
     }
     const first = list.querySelector(':scope > [data-place]');
     list.firstElementChild?.after(older);
-    seam(first);
+    separate(first);
     list.scrollTop += list.scrollHeight - height;
     for (const line of page) if (line.place && line.place > oldest) put(list, row(line, true));
     while (list.childElementCount > MAX_LINES) {
       list.lastElementChild?.remove();
       log.newer = true;
     }
-    heads();
-    say();
+    updateHeader();
+    updateSummary();
     // If the user is at the top again by then, no scroll event will fire.
     requestAnimationFrame(() => list.scrollTop < NEAR_BEGIN_PX && readOlder());
   } finally {
@@ -314,7 +314,7 @@ function follow() {
     reader.abort();
     readers.delete(address);
   }
-  say();
+  updateSummary();
 }
 
 /** @param {boolean} paused */
@@ -328,7 +328,7 @@ async function download() {
   const answer = await fetch(`${log.address}&download=1`, { headers: key() });
   if (!answer.ok) {
     log.warnings.add((await answer.json()).message);
-    return say();
+    return updateSummary();
   }
   const link = document.createElement('a');
   link.href = URL.createObjectURL(await answer.blob());

@@ -17,7 +17,7 @@ function fill(dialog, name, value) {
   for (const field of dialog.querySelectorAll(`input[name="${name}"]`)) {
     if (field instanceof HTMLInputElement) field.defaultValue = field.value = value;
   }
-  for (const place of dialog.querySelectorAll(`[data-said="${name}"]`)) place.textContent = value;
+  for (const place of dialog.querySelectorAll(`[data-text="${name}"]`)) place.textContent = value;
 }
 
 /** Enables the buttons for selected rows only while a row is selected. */
@@ -45,13 +45,13 @@ document.addEventListener('click', event => {
   const target = /** @type {Element} */ (event.target);
   const show = target.closest('[data-reveal]');
   if (show instanceof HTMLElement) reveal(show);
-  const ask = target.closest('[data-ask]');
-  const dialog = ask instanceof HTMLElement ? document.getElementById(ask.dataset.ask || '') : null;
-  if (!(ask instanceof HTMLElement) || !dialog) return;
-  for (const [key, value] of Object.entries(ask.dataset)) {
-    if (/^(set|say)[A-Z]/.test(key)) fill(dialog, key.slice(3).toLowerCase(), value || '');
+  const opener = target.closest('[data-dialog]');
+  const dialog = opener instanceof HTMLElement ? document.getElementById(opener.dataset.dialog || '') : null;
+  if (!(opener instanceof HTMLElement) || !dialog) return;
+  for (const [key, value] of Object.entries(opener.dataset)) {
+    if (/^set[A-Z]/.test(key)) fill(dialog, key.slice(3).toLowerCase(), value || '');
   }
-  if ('marked' in ask.dataset) {
+  if ('marked' in opener.dataset) {
     const boxes = marked();
     fill(dialog, 'services', boxes.map(box => box.value).join(' '));
     fill(dialog, 'marked', boxes.map(box => box.dataset.name).join(', '));

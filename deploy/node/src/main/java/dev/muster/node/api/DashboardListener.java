@@ -221,9 +221,9 @@ final class DashboardListener implements AutoCloseable {
 
     /** The facts to store for this host's next start. */
     DashboardStateFile memory(Cluster cluster) {
-        Freshness standing =
+        Freshness freshness =
                 Freshness.of(state(), contact(), host.sources().clock().instant());
-        return new DashboardStateFile(cluster.getId(), publicAddress().toString(), standing.others());
+        return new DashboardStateFile(cluster.getId(), publicAddress().toString(), freshness.others());
     }
 
     /** Why the operator's certificate or proxy cannot be used; empty if there is no problem. */

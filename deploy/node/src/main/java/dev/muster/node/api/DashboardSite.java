@@ -108,7 +108,7 @@ public final class DashboardSite implements AutoCloseable {
             if (!cluster.getDashboard().getOpened()) {
                 open.manager().control().dashboard().open();
             }
-            open.dashboard().tellWhoHasLeft();
+            open.dashboard().storeLogouts();
         } catch (ControlFailure e) {
             LOG.log(System.Logger.Level.DEBUG, "the other managers do not open the dashboard yet: {0}", e.text());
         }

@@ -95,7 +95,7 @@ final class Actions {
         }
         changed.run();
         switch (outcome) {
-            case Outcome.Part part ->
+            case Outcome.Html part ->
                 exchange.respond(200, "text/html; charset=utf-8", part.html().getBytes(StandardCharsets.UTF_8));
             case Outcome.Done done -> exchange.respond(200, "application/json", JSON.writeValueAsBytes(done));
         }

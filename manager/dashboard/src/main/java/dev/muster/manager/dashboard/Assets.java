@@ -19,10 +19,10 @@ final class Assets {
     private static final List<String> NAMES = List.of(
             "muster.css",
             "live.js",
-            "door.js",
+            "session.js",
             "editor.js",
             "services.js",
-            "towers.js",
+            "columns.js",
             "logs.js",
             "forms.js",
             "invited.js",

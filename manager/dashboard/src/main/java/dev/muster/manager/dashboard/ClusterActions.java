@@ -15,7 +15,7 @@ import dev.muster.api.Reachability;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.Outcome.Part;
+import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtetokensGenerated;
 import dev.muster.manager.dashboard.view.ClusterSettingsView;
 import dev.muster.manager.gate.Calls;
@@ -46,7 +46,7 @@ record ClusterActions(Calls calls) {
     }
 
     /** Anyone with a token can join, so the audit log records who has seen the tokens. */
-    private Part joinCommands() {
+    private Html joinCommands() {
         GetClusterResponse cluster = cluster();
         calls.recordShown(
                 "ShowJoinTokens",
@@ -63,7 +63,7 @@ record ClusterActions(Calls calls) {
                         .map(manager -> manager.getAddress())
                         .findFirst()
                         .orElse("MANAGER:2377");
-        return new Part(Pages.write(out -> JtetokensGenerated.render(
+        return new Html(Pages.write(out -> JtetokensGenerated.render(
                 out,
                 null,
                 "muster swarm join --token " + cluster.getWorkerToken() + " " + address,

@@ -164,7 +164,7 @@ public final class Dashboard implements Handler {
     }
 
     /** Tells the other managers about logouts that could not be sent immediately. Blocks while they do not answer. */
-    public void tellWhoHasLeft() {
-        logins.tellOthers();
+    public void storeLogouts() {
+        logins.storeLogouts();
     }
 }

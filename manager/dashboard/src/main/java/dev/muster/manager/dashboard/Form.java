@@ -88,7 +88,7 @@ record Form(Map<String, String> fields) {
     }
 
     /** Refuses unless the user has typed the name of the object to be removed. */
-    void confirms(String name) {
+    void requireConfirmation(String name) {
         if (!text("name").strip().equals(name)) {
             throw new HttpFailure(400, "The name that you typed is not " + name + ". Nothing was removed.");
         }
@@ -99,7 +99,7 @@ record Form(Map<String, String> fields) {
      *
      * @param changedAfter the version from which its spec was last changed
      */
-    void saw(long changedAfter) {
+    void requireUnchanged(long changedAfter) {
         if (number("version") <= changedAfter) {
             throw changed();
         }

@@ -4,18 +4,18 @@ import java.time.Instant;
 
 /** Lets a limited number of lines pass per second, and counts the others. One thread. */
 final class LineRateLimit {
-    private final int mostPerSecond;
+    private final int maxPerSecond;
     private long second;
     private int passed;
     private long leftOut;
 
-    LineRateLimit(int mostPerSecond) {
-        this.mostPerSecond = mostPerSecond;
+    LineRateLimit(int maxPerSecond) {
+        this.maxPerSecond = maxPerSecond;
     }
 
-    boolean lets(Instant now) {
+    boolean allows(Instant now) {
         begin(now);
-        if (passed < mostPerSecond) {
+        if (passed < maxPerSecond) {
             passed++;
             return true;
         }

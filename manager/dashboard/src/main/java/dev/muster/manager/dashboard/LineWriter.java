@@ -86,7 +86,7 @@ final class LineWriter {
     }
 
     /** Writes an empty line while there is no output, to detect whether the browser is still reading. */
-    void pulse() throws IOException {
+    void keepAlive() throws IOException {
         out.write('\n');
         out.flush();
     }

@@ -32,29 +32,29 @@ final class LogFile {
     private static final long MAX_BYTES = 32 << 20;
 
     private final DashboardContext context;
-    private final Semaphore turns = new Semaphore(2);
+    private final Semaphore downloads = new Semaphore(2);
 
     LogFile(DashboardContext context) {
         this.context = context;
     }
 
-    void send(Exchange exchange, LogSearch question) throws IOException {
-        if (!turns.tryAcquire()) {
+    void send(Exchange exchange, LogSearch query) throws IOException {
+        if (!downloads.tryAcquire()) {
             throw new HttpFailure(503, "Other users are downloading logs right now. Try again in a minute.");
         }
         try {
-            write(exchange, question);
+            write(exchange, query);
         } finally {
-            turns.release();
+            downloads.release();
         }
     }
 
-    private void write(Exchange exchange, LogSearch question) throws IOException {
+    private void write(Exchange exchange, LogSearch query) throws IOException {
         var lines = new NewestLines(MAX_LINES, MAX_BYTES);
         List<String> warnings = new ArrayList<>();
-        LogOptions.Builder options = question.options(context.clock().instant()).setTail(MAX_LINES);
+        LogOptions.Builder options = query.options(context.clock().instant()).setTail(MAX_LINES);
         var request = ServiceLogsRequest.newBuilder()
-                .setSelector(question.selector())
+                .setSelector(query.selector())
                 .setOptions(options)
                 .build();
         Thread reader = Thread.currentThread();

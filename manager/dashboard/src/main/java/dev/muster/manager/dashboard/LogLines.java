@@ -44,29 +44,33 @@ final class LogLines {
 
     void send(Exchange exchange) throws IOException {
         Instant now = context.clock().instant();
-        LogSearch question = LogSearch.of(exchange::queryAll);
-        question.problem(now).ifPresent(problem -> {
+        LogSearch query = LogSearch.of(exchange::queryAll);
+        query.problem(now).ifPresent(problem -> {
             throw new HttpFailure(400, problem);
         });
         if (exchange.query("download").isPresent()) {
-            file.send(exchange, question);
+            file.send(exchange, query);
             return;
         }
-        LogOptions.Builder options = question.options(now);
+        LogOptions.Builder options = query.options(now);
         Optional<LogPlace> before = exchange.query("before").map(LogLines::place);
         before.ifPresent(options::setBefore);
-        int most = most(exchange.query("tail").orElse("200"));
+        int maxLines = maxLines(exchange.query("tail").orElse("200"));
         boolean follow = exchange.query("follow").isPresent() && before.isEmpty() && !options.hasUntil();
         Thread reader = Thread.currentThread();
         exchange.onClientGone(reader::interrupt);
         try (OutputStream out = exchange.stream(200, "application/x-ndjson")) {
-            var writer = new LineWriter(out, context.views().of(exchange.caller()), question.search());
+            var writer = new LineWriter(out, context.views().of(exchange.caller()), query.search());
             try {
                 var calls = new Calls(context.control().get(), exchange.caller());
                 NewestLines page = page(
-                        calls, question.selector(), options.setTail(most), new NewestLines(most, MAX_BYTES), writer);
+                        calls,
+                        query.selector(),
+                        options.setTail(maxLines),
+                        new NewestLines(maxLines, MAX_BYTES),
+                        writer);
                 if (follow) {
-                    follow(calls, question.selector(), options.clearTail(), page, writer);
+                    follow(calls, query.selector(), options.clearTail(), page, writer);
                 }
             } catch (ControlFailure failure) {
                 writer.note("warning", failure.text());
@@ -79,7 +83,7 @@ final class LogLines {
                 .orElseThrow(() -> new HttpFailure(400, "before must be the position of a line, not " + text));
     }
 
-    private static int most(String text) {
+    private static int maxLines(String text) {
         if (!text.matches("[0-9]{1,9}")) {
             throw new HttpFailure(400, "tail must be a number of lines, not " + text);
         }
@@ -95,14 +99,14 @@ final class LogLines {
         read(calls, selector, options, response -> {
             response.getMessagesList().forEach(page::add);
             warn(response, writer);
-            writer.pulse();
+            writer.keepAlive();
         });
         for (LogMessage line : page.inOrder()) {
             writer.line(line);
         }
         writer.ends();
         writer.note("older", page.isFull());
-        writer.pulse();
+        writer.keepAlive();
         return page;
     }
 
@@ -119,23 +123,23 @@ final class LogLines {
         options.setFollow(true).addAllAfter(last.values());
         Optional<LogPlace> oldest = page.leftOut() ? Optional.of(LogOrder.of(lines.getFirst())) : Optional.empty();
         oldest.ifPresent(place -> options.setSince(place.getTime()));
-        var flood = new LineRateLimit(MAX_PER_SECOND);
+        var rateLimit = new LineRateLimit(MAX_PER_SECOND);
         read(calls, selector, options, response -> {
             Instant now = context.clock().instant();
-            long leftOut = flood.takeLeftOut(now);
+            long leftOut = rateLimit.takeLeftOut(now);
             if (leftOut > 0) {
                 writer.note("left", leftOut);
             }
             for (LogMessage line : response.getMessagesList()) {
                 boolean isOnPages = oldest.filter(place -> LogOrder.PLACES.compare(LogOrder.of(line), place) < 0)
                         .isPresent();
-                if (!isOnPages && flood.lets(now)) {
+                if (!isOnPages && rateLimit.allows(now)) {
                     writer.line(line);
                 }
             }
             warn(response, writer);
             writer.ends();
-            writer.pulse();
+            writer.keepAlive();
         });
     }
 

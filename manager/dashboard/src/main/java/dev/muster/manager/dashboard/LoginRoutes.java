@@ -33,25 +33,25 @@ record LoginRoutes(
 
     void login(Exchange exchange) throws IOException {
         Form form = Form.of(exchange);
-        Sessions.Halves halves;
+        Sessions.Credentials credentials;
         if (form.has("code")) {
-            halves = byCode(exchange, form.text("code"));
+            credentials = byCode(exchange, form.text("code"));
         } else if (form.has("provided")) {
-            halves = byProvider(exchange, form);
+            credentials = byProvider(exchange, form);
         } else {
-            halves = byPassword(exchange, form.text("name"), form.text("password"));
+            credentials = byPassword(exchange, form.text("name"), form.text("password"));
         }
         // The new cookie replaces that of a link's session, which the browser then cannot end.
         if (!form.has("code") && sessions.callerByLink(exchange, "").isPresent()) {
             var _ = sessions.end(exchange);
-            tellOthers();
+            storeLogouts();
         }
-        respond(exchange, halves);
+        respond(exchange, credentials);
     }
 
     /** The user chooses a password, with the link of an admin. */
     void acceptInvitation(Exchange exchange) throws IOException {
-        identities.requireDoor(exchange);
+        identities.requireProxyIfAny(exchange);
         Form form = Form.of(exchange);
         String address = identities.address(exchange);
         try {
@@ -64,15 +64,15 @@ record LoginRoutes(
     }
 
     /** Answers with the half of the session that the page keeps; the other one is a cookie. */
-    private static void respond(Exchange exchange, Sessions.Halves halves) throws IOException {
-        respond(exchange.responseHeader("Set-Cookie", halves.cookie()), halves.key());
+    private static void respond(Exchange exchange, Sessions.Credentials credentials) throws IOException {
+        respond(exchange.responseHeader("Set-Cookie", credentials.cookie()), credentials.key());
     }
 
     private static void respond(Exchange exchange, String text) throws IOException {
         exchange.respond(200, "text/plain", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Sessions.Halves byCode(Exchange exchange, String code) {
+    private Sessions.Credentials byCode(Exchange exchange, String code) {
         if (!codes.use(code)) {
             throw new HttpFailure(401, "this link has been used, or is older than 10 minutes");
         }
@@ -80,8 +80,8 @@ record LoginRoutes(
         return sessions.startOfRoot();
     }
 
-    private Sessions.Halves byPassword(Exchange exchange, String name, String password) {
-        identities.requireDoor(exchange);
+    private Sessions.Credentials byPassword(Exchange exchange, String name, String password) {
+        identities.requireProxyIfAny(exchange);
         var users = context.control().get().users();
         String address = identities.address(exchange);
         boolean local = !context.contact().get().outage().isEmpty();
@@ -103,7 +103,7 @@ record LoginRoutes(
     }
 
     private OpenId provider(Exchange exchange) {
-        identities.requireDoor(exchange);
+        identities.requireProxyIfAny(exchange);
         return provider.orElseThrow(
                 () -> new HttpFailure(404, "there is no identity provider (musterd --dashboard-oidc)"));
     }
@@ -113,10 +113,10 @@ record LoginRoutes(
         respond(exchange, provider(exchange).begin(Form.of(exchange).text("site")));
     }
 
-    private Sessions.Halves byProvider(Exchange exchange, Form form) {
+    private Sessions.Credentials byProvider(Exchange exchange, Form form) {
         OpenId.Person person = provider(exchange).finish(form.text("site"), form.text("provided"), form.text("state"));
         note(person.name(), identities.address(exchange));
-        return sessions.startOfOutsider(person.name(), person.role());
+        return sessions.startExternal(person.name(), person.role());
     }
 
     /** Records a login in the audit log, if the cluster can accept writes. */
@@ -149,15 +149,15 @@ record LoginRoutes(
         exchange.responseHeader("Set-Cookie", sessions.end(exchange));
         String here =
                 "You are signed out on this manager. The others hear of it as soon as a majority of managers answers.";
-        respond(exchange, tellOthers() ? "You are signed out." : here);
+        respond(exchange, storeLogouts() ? "You are signed out." : here);
     }
 
     /** Stores in the cluster which sessions have ended here; false if some are not stored yet. */
-    boolean tellOthers() {
-        for (Session session : sessions.untold()) {
+    boolean storeLogouts() {
+        for (Session session : sessions.pendingLogouts()) {
             try {
                 context.control().get().dashboard().end(session.name(), session.began());
-                sessions.told(session);
+                sessions.logoutStored(session);
             } catch (ControlFailure failure) {
                 LOG.log(
                         System.Logger.Level.DEBUG,

@@ -62,7 +62,7 @@ record MarkedServices(Calls calls) {
 
     private Done remove(Form form) {
         int marked = Marked.of(form).size();
-        form.confirms(marked + (marked == 1 ? " service" : " services"));
+        form.requireConfirmation(marked + (marked == 1 ? " service" : " services"));
         return each(form, " removed.", (one, _) -> {
             var request = RemoveServiceRequest.newBuilder().setId(one.id());
             calls.call(ControlCalls.removeService(), request.build());

@@ -19,16 +19,16 @@ final class NewestLines {
     private static final Comparator<Line> ORDER =
             Comparator.comparing(Line::place, LogOrder.PLACES).thenComparingLong(Line::number);
 
-    private final int most;
-    private final long mostBytes;
+    private final int maxLines;
+    private final long maxBytes;
     private final PriorityQueue<Line> lines = new PriorityQueue<>(ORDER);
     private Optional<Line> lastLeftOut = Optional.empty();
     private long bytes;
     private long taken;
 
-    NewestLines(int most, long mostBytes) {
-        this.most = most;
-        this.mostBytes = mostBytes;
+    NewestLines(int maxLines, long maxBytes) {
+        this.maxLines = maxLines;
+        this.maxBytes = maxBytes;
     }
 
     void add(LogMessage message) {
@@ -38,7 +38,7 @@ final class NewestLines {
         }
         lines.add(line);
         bytes += message.getLine().size();
-        while (lines.size() > most || bytes > mostBytes) {
+        while (lines.size() > maxLines || bytes > maxBytes) {
             Line oldest = lines.remove();
             bytes -= oldest.message().getLine().size();
             lastLeftOut = Optional.of(oldest);
@@ -57,6 +57,6 @@ final class NewestLines {
 
     /** Whether the nodes may have older lines, because as many arrived as were requested. */
     boolean isFull() {
-        return taken >= most;
+        return taken >= maxLines;
     }
 }

@@ -48,9 +48,9 @@ record NodeActions(Calls calls) {
         return node.getDescription().getHostname();
     }
 
-    private static Done undoable(String said, Node node, String action, String field, String former) {
+    private static Done undoable(String message, Node node, String action, String field, String former) {
         var fields = FormFields.with(FormFields.of(node.getId(), node.getMeta()), field, former);
-        return new Done(said, "Undo", "/do/" + action, fields);
+        return new Done(message, "Undo", "/do/" + action, fields);
     }
 
     private Done availability(Form form) {
@@ -89,10 +89,10 @@ record NodeActions(Calls calls) {
         NodeSpec.Builder spec = before.getSpec().toBuilder();
         spec.getAnnotationsBuilder().putLabels(parts[0], value);
         Node after = update(form, spec);
-        String said = name(after) + " has the label " + parts[0] + "=" + value + ".";
+        String message = name(after) + " has the label " + parts[0] + "=" + value + ".";
         return there
-                ? undoable(said, after, "node-label", "label", parts[0] + "=" + former)
-                : undoable(said, after, "node-unlabel", "key", parts[0]);
+                ? undoable(message, after, "node-label", "label", parts[0] + "=" + former)
+                : undoable(message, after, "node-unlabel", "key", parts[0]);
     }
 
     private Done unlabel(Form form) {
@@ -124,8 +124,8 @@ record NodeActions(Calls calls) {
 
     private Done remove(Form form) {
         Node node = node(form);
-        form.confirms(name(node));
-        form.saw(node.getSpecChangedAfter());
+        form.requireConfirmation(name(node));
+        form.requireUnchanged(node.getSpecChangedAfter());
         calls.call(
                 ControlCalls.removeNode(),
                 RemoveNodeRequest.newBuilder()

@@ -11,7 +11,7 @@ import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.Outcome.Part;
+import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtevolumeSizeGenerated;
 import dev.muster.manager.dashboard.view.VolumeSize;
 import dev.muster.manager.gate.Calls;
@@ -65,26 +65,26 @@ record ObjectActions(Calls calls) {
                 .getSpec()
                 .getAnnotations()
                 .getName();
-        form.confirms(name);
+        form.requireConfirmation(name);
         calls.call(
                 ControlCalls.removeNetwork(),
                 RemoveNetworkRequest.newBuilder().setId(form.text("id")).build());
         return new Done("The network " + name + " is removed.");
     }
 
-    private Part volumeSize(Form form) {
+    private Html volumeSize(Form form) {
         var request = ListVolumesRequest.newBuilder()
                 .setNode(form.text("node"))
                 .addNames(form.text("volume"))
                 .setSizes(true);
         var found = calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList();
         VolumeSize size = VolumeSize.of(form.text("volume"), form.text("host"), found);
-        return new Part(Pages.write(out -> JtevolumeSizeGenerated.render(out, null, size)));
+        return new Html(Pages.write(out -> JtevolumeSizeGenerated.render(out, null, size)));
     }
 
     private Done removeVolume(Form form) {
         String name = form.text("volume");
-        form.confirms(name);
+        form.requireConfirmation(name);
         calls.call(
                 ControlCalls.removeVolume(),
                 RemoveVolumeRequest.newBuilder()

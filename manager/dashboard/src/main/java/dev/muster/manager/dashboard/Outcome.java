@@ -6,15 +6,15 @@ import java.util.Map;
 sealed interface Outcome {
 
     /** The action succeeded. {@code path} and {@code fields} undo it, and are empty if it cannot be undone. */
-    record Done(String said, String back, String path, Map<String, String> fields) implements Outcome {
+    record Done(String message, String undoLabel, String path, Map<String, String> fields) implements Outcome {
         /** For a form that was sent untouched. */
         static final Done NO_CHANGE = new Done("This changes nothing.");
 
-        Done(String said) {
-            this(said, "", "", Map.of());
+        Done(String message) {
+            this(message, "", "", Map.of());
         }
     }
 
     /** HTML to show: a part of the page, or information that the user needs now. */
-    record Part(String html) implements Outcome {}
+    record Html(String html) implements Outcome {}
 }

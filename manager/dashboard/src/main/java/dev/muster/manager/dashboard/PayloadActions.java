@@ -72,7 +72,7 @@ record PayloadActions(Calls calls) {
 
     private Done replaceSecret(Form form) {
         Secret secret = secret(form);
-        form.saw(secret.getMeta().getVersion() - 1);
+        form.requireUnchanged(secret.getMeta().getVersion() - 1);
         var answer = calls.call(
                 ControlCalls.updateSecret(),
                 UpdateSecretRequest.newBuilder()
@@ -89,8 +89,8 @@ record PayloadActions(Calls calls) {
     private Done removeSecret(Form form) {
         Secret secret = secret(form);
         String name = secret.getSpec().getAnnotations().getName();
-        form.confirms(name);
-        form.saw(secret.getMeta().getVersion() - 1);
+        form.requireConfirmation(name);
+        form.requireUnchanged(secret.getMeta().getVersion() - 1);
         calls.call(
                 ControlCalls.removeSecret(),
                 RemoveSecretRequest.newBuilder().setId(secret.getId()).build());
@@ -113,7 +113,7 @@ record PayloadActions(Calls calls) {
 
     private Done replaceConfig(Form form) {
         Config config = config(form);
-        form.saw(config.getMeta().getVersion() - 1);
+        form.requireUnchanged(config.getMeta().getVersion() - 1);
         var answer = calls.call(
                 ControlCalls.updateConfig(),
                 UpdateConfigRequest.newBuilder()
@@ -130,8 +130,8 @@ record PayloadActions(Calls calls) {
     private Done removeConfig(Form form) {
         Config config = config(form);
         String name = config.getSpec().getAnnotations().getName();
-        form.confirms(name);
-        form.saw(config.getMeta().getVersion() - 1);
+        form.requireConfirmation(name);
+        form.requireUnchanged(config.getMeta().getVersion() - 1);
         calls.call(
                 ControlCalls.removeConfig(),
                 RemoveConfigRequest.newBuilder().setId(config.getId()).build());

@@ -12,7 +12,7 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.Outcome.Part;
+import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtevalueGenerated;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.UpdateView;
@@ -94,7 +94,7 @@ record ServiceActions(Calls calls) {
     private static ServiceSpec changed(Form form, Service before) {
         ServiceSpec after = ServiceChange.of(form).apply(before.getSpec());
         if (after.equals(before.getSpec())) {
-            form.saw(before.getSpecChangedAfter());
+            form.requireUnchanged(before.getSpecChangedAfter());
         }
         if (Replicas.of(after) == 0 && Replicas.of(before.getSpec()) > 0 && !form.has(STOP)) {
             throw new HttpFailure(400, "0 tasks stop " + name(before) + ". Confirm that you want this.");
@@ -116,7 +116,7 @@ record ServiceActions(Calls calls) {
     }
 
     private Done pause(Form form) {
-        form.saw(service(form).getSpecChangedAfter());
+        form.requireUnchanged(service(form).getSpecChangedAfter());
         Service paused = calls.call(
                         ControlCalls.pauseUpdate(),
                         PauseUpdateRequest.newBuilder().setId(form.text("id")).build())
@@ -150,7 +150,7 @@ record ServiceActions(Calls calls) {
     }
 
     /** Reveals the value of one environment variable, but only after the audit log has recorded the user. */
-    private Part reveal(Form form) {
+    private Html reveal(Form form) {
         Service service = service(form);
         String prefix = form.text("variable") + "=";
         String value = service.getSpec().getTask().getContainer().getEnvList().stream()
@@ -165,12 +165,12 @@ record ServiceActions(Calls calls) {
                         .setId(service.getId())
                         .setName(name(service)),
                 form.text("variable"));
-        return new Part(Pages.write(out -> JtevalueGenerated.render(out, null, value)));
+        return new Html(Pages.write(out -> JtevalueGenerated.render(out, null, value)));
     }
 
     private Done remove(Form form) {
         Service service = service(form);
-        form.confirms(name(service));
+        form.requireConfirmation(name(service));
         calls.call(
                 ControlCalls.removeService(),
                 RemoveServiceRequest.newBuilder().setId(service.getId()).build());

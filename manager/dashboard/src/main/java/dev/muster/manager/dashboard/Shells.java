@@ -79,22 +79,22 @@ final class Shells {
                 OutputStream out =
                         exchange.responseHeader("Muster-Shell", id).stream(200, "application/octet-stream")) {
             out.flush();
-            for (var said = conversation.next(); said.isPresent(); said = conversation.next()) {
-                print(said.get(), out);
+            for (var output = conversation.next(); output.isPresent(); output = conversation.next()) {
+                print(output.get(), out);
             }
         } finally {
             open.remove(id);
         }
     }
 
-    private static void print(ExecOutput said, OutputStream out) throws IOException {
-        switch (said.getOutputCase()) {
-            case STDOUT -> said.getStdout().writeTo(out);
-            case STDERR -> said.getStderr().writeTo(out);
+    private static void print(ExecOutput output, OutputStream out) throws IOException {
+        switch (output.getOutputCase()) {
+            case STDOUT -> output.getStdout().writeTo(out);
+            case STDERR -> output.getStderr().writeTo(out);
             case END -> {
-                String why = said.getEnd().getError().isEmpty()
+                String why = output.getEnd().getError().isEmpty()
                         ? "The shell has ended."
-                        : said.getEnd().getError()
+                        : output.getEnd().getError()
                                 + ". An image without a shell can still run `muster exec` with a command of its own.";
                 out.write(("\r\n" + why + "\r\n").getBytes(StandardCharsets.UTF_8));
             }

@@ -4,7 +4,7 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.Outcome.Part;
+import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteplanGenerated;
 import dev.muster.manager.dashboard.view.PlanView;
 import dev.muster.manager.dashboard.view.Stacks;
@@ -21,9 +21,9 @@ record StackActions(Calls calls) {
                 .add("remove-stack", ControlCalls.removeStack().rule(), StackActions::remove);
     }
 
-    private Part preview(Form form) {
+    private Html preview(Form form) {
         PlanView plan = new Deployment(calls).preview(form);
-        return new Part(Pages.write(out -> JteplanGenerated.render(out, null, plan)));
+        return new Html(Pages.write(out -> JteplanGenerated.render(out, null, plan)));
     }
 
     private Done deploy(Form form) {
@@ -32,7 +32,7 @@ record StackActions(Calls calls) {
 
     Done remove(Form form) {
         String stack = form.text("stack");
-        form.confirms(stack);
+        form.requireConfirmation(stack);
         boolean unseen = form.has("services")
                 && calls
                         .call(ControlCalls.listServices(), ListServicesRequest.getDefaultInstance())

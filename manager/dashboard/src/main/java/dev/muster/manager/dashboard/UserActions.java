@@ -7,7 +7,7 @@ import dev.muster.api.RemoveUserRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
 import dev.muster.manager.dashboard.Outcome.Done;
-import dev.muster.manager.dashboard.Outcome.Part;
+import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteinvitationGenerated;
 import dev.muster.manager.gate.Calls;
 import java.net.URLEncoder;
@@ -45,10 +45,10 @@ record UserActions(Calls calls) {
     }
 
     /** The code comes after the #, so it appears in no log. */
-    private Part invite(String name) {
+    private Html invite(String name) {
         String code = calls.invite(name);
         String link = "/#for=" + URLEncoder.encode(name, StandardCharsets.UTF_8) + "&invitation=" + code;
-        return new Part(Pages.write(out -> JteinvitationGenerated.render(out, null, name, link)));
+        return new Html(Pages.write(out -> JteinvitationGenerated.render(out, null, name, link)));
     }
 
     private Done role(Form form) {
@@ -79,7 +79,7 @@ record UserActions(Calls calls) {
 
     private Done remove(Form form) {
         String name = form.text("user");
-        form.confirms(name);
+        form.requireConfirmation(name);
         calls.call(
                 ControlCalls.removeUser(),
                 RemoveUserRequest.newBuilder().setName(name).build());

@@ -86,7 +86,7 @@ class ActionsTest {
     @Test
     void anActionCanBeUndone() {
         JsonNode done = post("/do/scale", shown("replicas", "5"));
-        assertThat(done.get("said").textValue()).isEqualTo("web is to have 5 tasks.");
+        assertThat(done.get("message").textValue()).isEqualTo("web is to have 5 tasks.");
         assertThat(web().getSpec().getReplicated().getReplicas()).isEqualTo(5);
 
         post(done.get("path").textValue(), done.get("fields"));

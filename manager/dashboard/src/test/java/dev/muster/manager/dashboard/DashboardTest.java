@@ -82,12 +82,12 @@ class DashboardTest {
         return "{\"code\": \"" + code + "\"}";
     }
 
-    private AskedExchange look(String page, Map<String, String> headers) {
+    private AskedExchange getPage(String page, Map<String, String> headers) {
         return ask("GET", "/view" + page, headers, "");
     }
 
     private void isRefused(Map<String, String> headers) {
-        assertThatThrownBy(() -> look("/", headers))
+        assertThatThrownBy(() -> getPage("/", headers))
                 .isInstanceOfSatisfying(
                         HttpFailure.class,
                         refusal -> assertThat(refusal.status()).isEqualTo(401));
@@ -108,7 +108,7 @@ class DashboardTest {
     @Test
     void aSessionIsItsTwoHalvesTogether() {
         Map<String, String> session = signIn();
-        assertThat(look("/", session).status()).isEqualTo(200);
+        assertThat(getPage("/", session).status()).isEqualTo(200);
 
         isRefused(Map.of());
         isRefused(Map.of("Cookie", session.get("Cookie")));
@@ -125,7 +125,7 @@ class DashboardTest {
 
         now = now.plusMillis(1);
         Map<String, String> second = signIn();
-        assertThat(look("/", second).status()).isEqualTo(200);
+        assertThat(getPage("/", second).status()).isEqualTo(200);
         secret = "after a manager was removed".getBytes(StandardCharsets.UTF_8);
         isRefused(second);
 
@@ -148,14 +148,14 @@ class DashboardTest {
     @Test
     void anUnchangedPageIsNotSentAgain() {
         Map<String, String> session = signIn();
-        String tag = look("/", session).answeredHeader("ETag");
+        String tag = getPage("/", session).answeredHeader("ETag");
         now = now.plusSeconds(1);
         var known =
                 Map.of("Cookie", session.get("Cookie"), "Muster-Key", session.get("Muster-Key"), "If-None-Match", tag);
-        assertThat(look("/", known).status()).isEqualTo(304);
+        assertThat(getPage("/", known).status()).isEqualTo(304);
         cluster.nodes(1);
         now = now.plusSeconds(1);
-        assertThat(look("/", known).status()).isEqualTo(200);
+        assertThat(getPage("/", known).status()).isEqualTo(200);
     }
 
     @Test
@@ -163,12 +163,12 @@ class DashboardTest {
         User ann =
                 User.newBuilder().setId("u1").setName("ann").setRole("operator").build();
         cluster.put(ann);
-        Sessions.Halves halves = new Sessions(() -> secret, cluster::state, this::now).start(ann);
-        String cookie = halves.cookie().substring(0, halves.cookie().indexOf(';'));
-        var session = Map.of("Cookie", cookie, "Muster-Key", halves.key());
-        assertThat(look("/nodes", session).status()).isEqualTo(200);
+        Sessions.Credentials credentials = new Sessions(() -> secret, cluster::state, this::now).start(ann);
+        String cookie = credentials.cookie().substring(0, credentials.cookie().indexOf(';'));
+        var session = Map.of("Cookie", cookie, "Muster-Key", credentials.key());
+        assertThat(getPage("/nodes", session).status()).isEqualTo(200);
         for (String page : new String[] {"/users", "/users/", "/users/ann", "/users/ann/x", "/audit", "/audit/"}) {
-            assertThatThrownBy(() -> look(page, session))
+            assertThatThrownBy(() -> getPage(page, session))
                     .as(page)
                     .isInstanceOfSatisfying(
                             HttpFailure.class,
@@ -216,12 +216,12 @@ class DashboardTest {
             "/users",
             "/audit"
         }) {
-            assertThat(look(page, session).answer())
+            assertThat(getPage(page, session).answer())
                     .as(page)
                     .contains("<h1>")
                     .doesNotContain("<script", "<img", "<b onclick", "hidden-value");
         }
-        assertThat(look("/services/web", session).answer()).contains("PASSWORD");
+        assertThat(getPage("/services/web", session).answer()).contains("PASSWORD");
     }
 
     @Test
@@ -240,7 +240,7 @@ class DashboardTest {
         Dashboard alone = cut.manager();
         var login = Managers.ask(
                 alone, "POST", "/login", Map.of(), "{\"name\": \"ann\", \"password\": \"correct horse battery\"}");
-        assertThat(Managers.look(alone, Managers.session(login)).answer()).contains("role viewer");
+        assertThat(Managers.getPage(alone, Managers.session(login)).answer()).contains("role viewer");
         assertThat(cut.state().version()).isEqualTo(version);
         assertThat(Managers.ask(alone, "POST", "/login", Map.of(), "{\"name\": \"ann\", \"password\": \"wrong\"}")
                         .answer())

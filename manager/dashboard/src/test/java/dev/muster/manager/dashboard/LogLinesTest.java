@@ -190,19 +190,22 @@ class LogLinesTest {
 
     @Test
     void linesAboveTheRateLimitAreCounted() throws IOException {
-        var flood = ServiceLogsResponse.newBuilder();
+        var rateLimit = ServiceLogsResponse.newBuilder();
         for (int i = 0; i < 2500; i++) {
-            flood.addMessages(line("a", i, i, "x"));
+            rateLimit.addMessages(line("a", i, i, "x"));
         }
-        live.add(flood.build());
+        live.add(rateLimit.build());
         assertThat(texts(parsed(ask("follow=1")))).hasSize(2000);
 
         var second = new LineRateLimit(2);
-        assertThat(List.of(second.lets(Simulation.START), second.lets(Simulation.START), second.lets(Simulation.START)))
+        assertThat(List.of(
+                        second.allows(Simulation.START),
+                        second.allows(Simulation.START),
+                        second.allows(Simulation.START)))
                 .containsExactly(true, true, false);
         assertThat(second.takeLeftOut(Simulation.START)).isZero();
         assertThat(second.takeLeftOut(Simulation.START.plusSeconds(1))).isEqualTo(1);
-        assertThat(second.lets(Simulation.START.plusSeconds(1))).isTrue();
+        assertThat(second.allows(Simulation.START.plusSeconds(1))).isTrue();
     }
 
     @Test

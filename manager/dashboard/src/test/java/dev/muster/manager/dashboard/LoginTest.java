@@ -2,7 +2,7 @@ package dev.muster.manager.dashboard;
 
 import static dev.muster.manager.dashboard.Managers.ask;
 import static dev.muster.manager.dashboard.Managers.cookie;
-import static dev.muster.manager.dashboard.Managers.look;
+import static dev.muster.manager.dashboard.Managers.getPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.manager.gate.AskedExchange;
@@ -21,12 +21,12 @@ class LoginTest {
         Map<String, String> session = managers.signIn(one);
         managers.now = managers.now.plusSeconds(1);
         Map<String, String> second = managers.signIn(one);
-        assertThat(look(other, session).status()).isEqualTo(200);
+        assertThat(getPage(other, session).status()).isEqualTo(200);
 
         assertThat(ask(one, "POST", "/logout", session, "").answer()).isEqualTo("You are signed out.");
-        assertThat(look(one, session).status()).isEqualTo(401);
-        assertThat(look(other, session).status()).isEqualTo(401);
-        assertThat(look(other, second).status()).isEqualTo(200);
+        assertThat(getPage(one, session).status()).isEqualTo(401);
+        assertThat(getPage(other, session).status()).isEqualTo(401);
+        assertThat(getPage(other, second).status()).isEqualTo(200);
     }
 
     @Test
@@ -42,18 +42,18 @@ class LoginTest {
     void aSessionLastsWhileItIsUsedAndAWeekAtMost() {
         Map<String, String> session = managers.signIn(one);
         for (int hours = 0; hours < 7 * 24; hours += 11) {
-            AskedExchange page = look(one, session);
+            AskedExchange page = getPage(one, session);
             assertThat(page.status()).as("after %d hours", hours).isEqualTo(200);
             if (hours > 0) {
                 session.put("Cookie", cookie(page));
             }
             managers.now = managers.now.plus(Duration.ofHours(11));
         }
-        assertThat(look(one, session).status()).isEqualTo(401);
+        assertThat(getPage(one, session).status()).isEqualTo(401);
 
         Map<String, String> unused = managers.signIn(one);
         managers.now = managers.now.plus(Duration.ofHours(12));
-        assertThat(look(one, unused).status()).isEqualTo(401);
+        assertThat(getPage(one, unused).status()).isEqualTo(401);
     }
 
     /** Earlier versions wrote cookies that do not say when they were last used. */
@@ -65,7 +65,7 @@ class LoginTest {
                 "__Host-muster=" + text + "." + managers.sessions.seal("cookie", text),
                 "Muster-Key",
                 managers.sessions.seal("key", text));
-        assertThat(look(one, session).status()).isEqualTo(200);
+        assertThat(getPage(one, session).status()).isEqualTo(200);
     }
 
     @Test

@@ -114,7 +114,7 @@ final class Managers {
         return exchange;
     }
 
-    static AskedExchange look(Dashboard manager, Map<String, String> headers) {
+    static AskedExchange getPage(Dashboard manager, Map<String, String> headers) {
         return ask(manager, "GET", "/view/", headers, "");
     }
 

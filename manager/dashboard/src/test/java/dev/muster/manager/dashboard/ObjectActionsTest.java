@@ -100,7 +100,7 @@ class ObjectActionsTest {
                 "POST", "/do/" + action, Map.of(), JSON.valueToTree(form).toString()));
     }
 
-    private String look(String page) {
+    private String getPage(String page) {
         return ask(new AskedExchange("GET", "/view" + page, Map.of(), ""));
     }
 
@@ -136,13 +136,13 @@ class ObjectActionsTest {
                 .addSecrets(SecretReference.newBuilder().setSecretName("key"));
         control.services()
                 .create(CreateServiceRequest.newBuilder().setSpec(spec).build());
-        assertThat(look("/secrets/key"))
+        assertThat(getPage("/secrets/key"))
                 .contains("Replace key and restart web?")
                 .doesNotContain("first-secret");
 
         assertThat(post("replace-secret", form(shown, "data", "second-secret")))
                 .contains("key is replaced. web gets new tasks.");
-        assertThat(look("/secrets/key")).doesNotContain("first-secret", "second-secret");
+        assertThat(getPage("/secrets/key")).doesNotContain("first-secret", "second-secret");
         assertThatThrownBy(() -> post("replace-secret", form(shown, "data", "third")))
                 .hasMessageContaining("changed");
         assertThatThrownBy(() -> post("remove-secret", form(secret(), "name", "key")))
@@ -157,7 +157,7 @@ class ObjectActionsTest {
                 "id", config.getId(), "version", Long.toString(config.getMeta().getVersion()));
         String file = Base64.getEncoder().encodeToString("one\nthree".getBytes(StandardCharsets.UTF_8));
         post("replace-config", form(form(shown, "data", "ignored"), "file", file));
-        assertThat(look("/configs/app.conf")).contains("<del>two</del>", "<ins>three</ins>");
+        assertThat(getPage("/configs/app.conf")).contains("<del>two</del>", "<ins>three</ins>");
     }
 
     @Test
@@ -180,14 +180,14 @@ class ObjectActionsTest {
         assertThat(nodes.calls).isEmpty();
         assertThat(post("remove-volume", form(place, "name", "orders"))).contains("is removed from elm");
         assertThat(nodes.calls.getFirst().getNodeId()).isEqualTo("node1");
-        assertThat(look("/audit")).contains("RemoveVolume", "volume orders");
+        assertThat(getPage("/audit")).contains("RemoveVolume", "volume orders");
     }
 
     @Test
     void showingTheJoinTokensIsAudited() {
-        assertThat(look("/health")).doesNotContain("SWMTKN");
+        assertThat(getPage("/health")).doesNotContain("SWMTKN");
         assertThat(post("join-commands", Map.of())).contains("muster swarm join --token SWMTKN-1-");
-        assertThat(look("/audit")).contains("ShowJoinTokens");
+        assertThat(getPage("/audit")).contains("ShowJoinTokens");
     }
 
     private Map<String, String> cluster(String field, String value) {
@@ -215,7 +215,7 @@ class ObjectActionsTest {
         assertThat(post("settings", form)).contains("This changes nothing");
         assertThat(state().cluster().orElseThrow().getSpec().getTaskHistoryLimit())
                 .isEqualTo(9);
-        assertThat(look("/health")).contains("value=\"720h0m0s\"");
+        assertThat(getPage("/health")).contains("value=\"720h0m0s\"");
 
         ask(new AskedExchange(
                 "POST",
@@ -236,7 +236,7 @@ class ObjectActionsTest {
         form.putAll(Map.of("snapshots", "1", "authorities", ""));
         assertThatThrownBy(() -> post("settings", form)).hasMessageContaining("muster swarm update --autolock");
         assertThat(state().cluster().orElseThrow().getUnlockKey()).isEmpty();
-        assertThat(look("/health")).doesNotContain("name=\"autolock\"");
+        assertThat(getPage("/health")).doesNotContain("name=\"autolock\"");
 
         control.clusters().lock();
         var key = state().cluster().orElseThrow().getUnlockKey();
@@ -251,7 +251,7 @@ class ObjectActionsTest {
         assertThat(post("add-user", Map.of("user", "ann", "role", "admin", "password", "")))
                 .contains("/#for=ann&amp;invitation=");
         post("add-user", Map.of("user", "bob", "role", "viewer", "password", "correct horse battery"));
-        assertThat(look("/users")).contains("2 people have an account, 1 is admin.");
+        assertThat(getPage("/users")).contains("2 people have an account, 1 is admin.");
         assertThatThrownBy(() -> post("remove-user", Map.of("user", "ann", "name", "ann")))
                 .hasMessageContaining("is the last admin");
         assertThatThrownBy(() -> post("user-role", Map.of("user", "bob", "was", "operator", "role", "admin")))

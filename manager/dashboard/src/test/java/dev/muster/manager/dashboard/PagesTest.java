@@ -14,17 +14,17 @@ class PagesTest {
 
     @Test
     void theOverviewAsksForAnAccountUntilThereIsOne() {
-        assertThat(Managers.look(manager, session).answer()).contains("Make an account");
+        assertThat(Managers.getPage(manager, session).answer()).contains("Make an account");
         Managers.ask(manager, "POST", "/do/add-user", session, """
             {"user": "ann", "role": "admin", "password": "correct horse battery"}""");
-        assertThat(Managers.look(manager, session).answer()).contains("<h1>").doesNotContain("Make an account");
+        assertThat(Managers.getPage(manager, session).answer()).contains("<h1>").doesNotContain("Make an account");
     }
 
     @ParameterizedTest
     @CsvSource({"'br, gzip', true", "GZIP;q=0.5, true", "'gzip; q=0.0, br', false", "identity, false"})
     void pagesAreCompressedForBrowsersThatTakeIt(String accepted, boolean compressed) {
         session.put("Accept-Encoding", accepted);
-        var page = Managers.look(manager, session);
+        var page = Managers.getPage(manager, session);
         assertThat(page.answeredHeader("Content-Encoding")).isEqualTo(compressed ? "gzip" : "");
         assertThat(page.answer().contains("Skip to content")).isEqualTo(!compressed);
     }

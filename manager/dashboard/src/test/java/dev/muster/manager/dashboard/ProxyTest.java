@@ -1,7 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import static dev.muster.manager.dashboard.Managers.ask;
-import static dev.muster.manager.dashboard.Managers.look;
+import static dev.muster.manager.dashboard.Managers.getPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Node;
@@ -45,21 +45,21 @@ class ProxyTest {
     @Test
     void peopleHaveTheRoleOfTheirGroupsAndOthersStayOutside() {
         Dashboard site = behind(proxy(PROXY, Optional.empty(), true));
-        AskedExchange page = look(site, from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff, other"));
+        AskedExchange page = getPage(site, from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff, other"));
         assertThat(page.answeredHeader("Muster-User")).isEqualTo("proxy:ann");
         assertThat(page.answer()).contains("role viewer");
 
-        assertThat(look(site, from(PROXY, "Remote-User", "eve", "Remote-Groups", "other")))
+        assertThat(getPage(site, from(PROXY, "Remote-User", "eve", "Remote-Groups", "other")))
                 .satisfies(refused -> assertThat(refused.status()).isEqualTo(403))
                 .satisfies(refused -> assertThat(refused.answer()).contains("eve is in no group"));
-        assertThat(look(site, from("192.0.2.81", "Remote-User", "ann", "Remote-Groups", "staff")))
+        assertThat(getPage(site, from("192.0.2.81", "Remote-User", "ann", "Remote-Groups", "staff")))
                 .satisfies(refused -> assertThat(refused.status()).isEqualTo(403))
                 .satisfies(refused -> assertThat(refused.answer()).contains("through the proxy"));
     }
 
     @Test
     void withoutAProxyTheHeadersMeanNothing() {
-        assertThat(look(managers.manager(), from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff"))
+        assertThat(getPage(managers.manager(), from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff"))
                         .status())
                 .isEqualTo(401);
     }
@@ -70,7 +70,7 @@ class ProxyTest {
         String login = "{\"code\": \"" + managers.codes.make() + "\"}";
         Map<String, String> session = Managers.session(ask(site, "POST", "/login", from("198.51.100.1"), login));
         session.put(AskedExchange.FROM, "198.51.100.1");
-        assertThat(look(site, session).status()).isEqualTo(200);
+        assertThat(getPage(site, session).status()).isEqualTo(200);
 
         String password = "{\"name\": \"ann\", \"password\": \"correct horse battery\"}";
         assertThat(ask(site, "POST", "/login", from("198.51.100.1"), password).status())
@@ -82,14 +82,15 @@ class ProxyTest {
     void aPageElsewhereCannotAskInSomebodysName() {
         Map<String, String> request = from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff");
         request.remove("Muster-Key");
-        assertThat(look(behind(proxy(PROXY, Optional.empty(), true)), request).status())
+        assertThat(getPage(behind(proxy(PROXY, Optional.empty(), true)), request)
+                        .status())
                 .isEqualTo(401);
     }
 
     @Test
     void anAddedHeaderDoesNotTakeTheOthersPlace() {
         Dashboard site = behind(proxy(PROXY, Optional.empty(), true));
-        assertThat(look(site, from(PROXY, "Remote-User", "root\nann", "Remote-Groups", "staff"))
+        assertThat(getPage(site, from(PROXY, "Remote-User", "root\nann", "Remote-Groups", "staff"))
                         .status())
                 .isEqualTo(400);
     }
@@ -127,11 +128,11 @@ class ProxyTest {
         TrustedProxy secretive = proxy("192.0.2.0/24", Optional.of(() -> "a long secret of theirs"), true);
         assertThat(secretive.problem(managers.state())).isEmpty();
         String[] ann = {"Remote-User", "ann", "Remote-Groups", "staff"};
-        assertThat(look(behind(secretive), from("192.0.2.7", ann)).status()).isEqualTo(403);
+        assertThat(getPage(behind(secretive), from("192.0.2.7", ann)).status()).isEqualTo(403);
         Map<String, String> right = from("192.0.2.7", ann);
         right.put("Muster-Proxy-Secret", "a long secret of theirs");
-        assertThat(look(behind(secretive), right).status()).isEqualTo(200);
-        assertThat(look(behind(proxy("192.0.2.0/24", Optional.empty(), false)), from("192.0.2.7", ann))
+        assertThat(getPage(behind(secretive), right).status()).isEqualTo(200);
+        assertThat(getPage(behind(proxy("192.0.2.0/24", Optional.empty(), false)), from("192.0.2.7", ann))
                         .status())
                 .isEqualTo(403);
     }

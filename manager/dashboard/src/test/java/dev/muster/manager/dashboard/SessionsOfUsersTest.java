@@ -22,9 +22,9 @@ class SessionsOfUsersTest {
 
     private AskedExchange signedIn() {
         cluster.put(ann);
-        Sessions.Halves halves = sessions.start(ann);
-        String cookie = halves.cookie().substring(0, halves.cookie().indexOf(';'));
-        return new AskedExchange("GET", "/view/", Map.of("Cookie", cookie, "Muster-Key", halves.key()), "");
+        Sessions.Credentials credentials = sessions.start(ann);
+        String cookie = credentials.cookie().substring(0, credentials.cookie().indexOf(';'));
+        return new AskedExchange("GET", "/view/", Map.of("Cookie", cookie, "Muster-Key", credentials.key()), "");
     }
 
     private UserRole role(AskedExchange asked) {

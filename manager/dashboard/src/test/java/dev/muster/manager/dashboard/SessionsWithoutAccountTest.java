@@ -23,19 +23,19 @@ class SessionsWithoutAccountTest {
                         .status())
                 .isEqualTo(200);
 
-        assertThat(Managers.look(second, one).status()).isEqualTo(401);
-        assertThat(Managers.look(second, other).status()).isEqualTo(401);
+        assertThat(Managers.getPage(second, one).status()).isEqualTo(401);
+        assertThat(Managers.getPage(second, other).status()).isEqualTo(401);
         var entry = managers.state().audit().lastEntry().getValue();
         assertThat(entry.getAction() + " " + AuditText.objects(entry)).isEqualTo("EndSessions user root");
         managers.now = managers.now.plusSeconds(1);
-        assertThat(Managers.look(second, managers.signIn(first)).status()).isEqualTo(200);
+        assertThat(Managers.getPage(second, managers.signIn(first)).status()).isEqualTo(200);
     }
 
     @Test
     void aPersonOfAProviderCanBeSignedOut() {
-        var halves = managers.sessions.startOfOutsider("oidc:ann", UserRole.ADMIN);
-        var session = Map.of("Cookie", halves.cookie(), "Muster-Key", halves.key());
-        assertThat(Managers.look(first, session).status()).isEqualTo(200);
+        var credentials = managers.sessions.startExternal("oidc:ann", UserRole.ADMIN);
+        var session = Map.of("Cookie", credentials.cookie(), "Muster-Key", credentials.key());
+        assertThat(Managers.getPage(first, session).status()).isEqualTo(200);
 
         managers.control
                 .users()
@@ -44,7 +44,7 @@ class SessionsWithoutAccountTest {
                         .setEndSessions(true)
                         .build());
 
-        assertThat(Managers.look(first, session).status()).isEqualTo(401);
+        assertThat(Managers.getPage(first, session).status()).isEqualTo(401);
     }
 
     @Test
@@ -61,7 +61,7 @@ class SessionsWithoutAccountTest {
 
         var ann = Managers.session(Managers.ask(first, "POST", "/login", link, account));
 
-        assertThat(Managers.look(second, ann).status()).isEqualTo(200);
-        assertThat(Managers.look(second, link).status()).isEqualTo(401);
+        assertThat(Managers.getPage(second, ann).status()).isEqualTo(200);
+        assertThat(Managers.getPage(second, link).status()).isEqualTo(401);
     }
 }

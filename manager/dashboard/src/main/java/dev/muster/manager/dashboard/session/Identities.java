@@ -24,12 +24,12 @@ public final class Identities implements Gate.Callers {
     public HttpCaller of(Exchange exchange) {
         String address = address(exchange);
         return sessions.callerByLink(exchange, address)
-                .or(() -> byOthers(exchange))
-                .or(() -> mayEnter(exchange) ? sessions.caller(exchange, address) : Optional.empty())
-                .orElseThrow(() -> mayEnter(exchange) ? new HttpFailure(401, "sign in first") : elsewhere());
+                .or(() -> byProxy(exchange))
+                .or(() -> maySignIn(exchange) ? sessions.caller(exchange, address) : Optional.empty())
+                .orElseThrow(() -> maySignIn(exchange) ? new HttpFailure(401, "sign in first") : notThroughProxy());
     }
 
-    private static HttpFailure elsewhere() {
+    private static HttpFailure notThroughProxy() {
         return new HttpFailure(
                 403,
                 "People come in through the proxy in front of this dashboard. A link of `muster dashboard`, run on a"
@@ -40,7 +40,7 @@ public final class Identities implements Gate.Callers {
      * Requires the key header, even without a key, because only this site's own pages send it: a link on another site
      * must not act in a user's name.
      */
-    private Optional<HttpCaller> byOthers(Exchange exchange) {
+    private Optional<HttpCaller> byProxy(Exchange exchange) {
         return proxy.filter(one -> one.sends(exchange)
                         && exchange.header(Sessions.KEY_HEADER).isPresent())
                 .flatMap(one -> one.person(exchange));
@@ -54,14 +54,14 @@ public final class Identities implements Gate.Callers {
     }
 
     /** Whether signing in by name is allowed for this request's origin. */
-    private boolean mayEnter(Exchange exchange) {
+    private boolean maySignIn(Exchange exchange) {
         return proxy.map(one -> one.sends(exchange)).orElse(true);
     }
 
     /** Refuses requests that must come through the proxy but do not. */
-    public void requireDoor(Exchange exchange) {
-        if (!mayEnter(exchange)) {
-            throw elsewhere();
+    public void requireProxyIfAny(Exchange exchange) {
+        if (!maySignIn(exchange)) {
+            throw notThroughProxy();
         }
     }
 
@@ -73,6 +73,6 @@ public final class Identities implements Gate.Callers {
     /** Whether the proxy has signed the user in. Such a user can sign out only at the proxy. */
     public boolean isKnownByProxy(Exchange exchange) {
         return sessions.callerByLink(exchange, "").isEmpty()
-                && byOthers(exchange).isPresent();
+                && byProxy(exchange).isPresent();
     }
 }

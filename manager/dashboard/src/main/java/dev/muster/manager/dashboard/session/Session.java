@@ -28,7 +28,7 @@ public record Session(String name, String grant, Instant began) {
         return new Session(ROOT, "0", now);
     }
 
-    static Session ofOutsider(String name, UserRole role, Instant now) {
+    static Session external(String name, UserRole role, Instant now) {
         return new Session(name, role.word(), now);
     }
 

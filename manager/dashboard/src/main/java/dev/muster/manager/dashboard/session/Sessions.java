@@ -50,14 +50,14 @@ public final class Sessions {
     private final InstantSource clock;
 
     /** Sessions that were ended on this manager, and that the other managers do not know about yet. */
-    private final Set<Session> untold = new LinkedHashSet<>();
+    private final Set<Session> pendingLogouts = new LinkedHashSet<>();
 
     /**
      * The cookie and the key that a browser gets when a user signs in.
      *
      * @param cookie the {@code Set-Cookie} header
      */
-    public record Halves(String cookie, String key) {}
+    public record Credentials(String cookie, String key) {}
 
     private record Used(Session session, Instant last) {}
 
@@ -73,22 +73,22 @@ public final class Sessions {
         this.clock = clock;
     }
 
-    public Halves start(User user) {
+    public Credentials start(User user) {
         return start(Session.of(user, clock.instant()));
     }
 
     /** Starts a session for a login by link. Only root on a manager can get a link. */
-    public Halves startOfRoot() {
+    public Credentials startOfRoot() {
         return start(Session.ofRoot(clock.instant()));
     }
 
     /** Starts a session for a person whom an identity provider has authenticated. */
-    public Halves startOfOutsider(String name, UserRole role) {
-        return start(Session.ofOutsider(name, role, clock.instant()));
+    public Credentials startExternal(String name, UserRole role) {
+        return start(Session.external(name, role, clock.instant()));
     }
 
-    private Halves start(Session session) {
-        return new Halves(used(session, session.began()), seal("key", session.text()));
+    private Credentials start(Session session) {
+        return new Credentials(used(session, session.began()), seal("key", session.text()));
     }
 
     private String used(Session session, Instant last) {
@@ -109,24 +109,24 @@ public final class Sessions {
     /** Ends the caller's session on this manager immediately; returns the header that removes its cookie. */
     public synchronized String end(Exchange exchange) {
         session(exchange).ifPresent(session -> {
-            if (untold.size() >= MAX_ENDED) {
-                untold.remove(untold.iterator().next());
+            if (pendingLogouts.size() >= MAX_ENDED) {
+                pendingLogouts.remove(pendingLogouts.iterator().next());
             }
-            untold.add(session);
+            pendingLogouts.add(session);
         });
         return cookie("", Duration.ZERO);
     }
 
     /** Sessions that were ended here, and of which the other managers do not know yet. */
-    public synchronized List<Session> untold() {
+    public synchronized List<Session> pendingLogouts() {
         Instant now = clock.instant();
-        untold.removeIf(session -> now.isAfter(session.began().plus(SessionEnds.MAX_DURATION)));
-        return List.copyOf(untold);
+        pendingLogouts.removeIf(session -> now.isAfter(session.began().plus(SessionEnds.MAX_DURATION)));
+        return List.copyOf(pendingLogouts);
     }
 
     /** Notes that the cluster's state now records the end of the session. */
-    public synchronized void told(Session session) {
-        untold.remove(session);
+    public synchronized void logoutStored(Session session) {
+        pendingLogouts.remove(session);
     }
 
     private static String cookie(String value, Duration lifetime) {
@@ -204,7 +204,7 @@ public final class Sessions {
     private synchronized boolean isEnded(Session session) {
         DashboardState known =
                 state.get().cluster().map(Cluster::getDashboard).orElse(DashboardState.getDefaultInstance());
-        return untold.contains(session) || SessionEnds.ended(known, session.name(), session.began());
+        return pendingLogouts.contains(session) || SessionEnds.ended(known, session.name(), session.began());
     }
 
     private static boolean same(String one, String other) {

@@ -33,7 +33,7 @@ public record AuditView(
         Map<String, String> filters = FILTERS.stream().collect(Collectors.toMap(name -> name, query::text));
         List<Entry> all = entries(model);
         Summary summary = all.isEmpty()
-                ? new Summary(Mark.NOT, "Nobody has changed anything yet.", "", "audit")
+                ? new Summary(Mark.NEUTRAL, "Nobody has changed anything yet.", "", "audit")
                 : new Summary(
                         Mark.OK,
                         "The latest entry is by " + all.getFirst().who() + ", "

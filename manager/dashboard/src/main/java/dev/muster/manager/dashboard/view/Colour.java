@@ -17,7 +17,7 @@ record Colour(int index, boolean bold) {
     /** Its classes in the style sheet. */
     String css() {
         String colour = index == NONE ? "" : "a" + index;
-        return (colour + (bold ? " b" : "")).strip();
+        return (colour + (bold ? " bold" : "")).strip();
     }
 
     /** The style after a sequence such as {@code 1;31}. Codes other than colour and weight are ignored. */
@@ -72,12 +72,12 @@ record Colour(int index, boolean bold) {
 
     /** Each colour is a combination of red (1), green (2) and blue (4). */
     private static int nearest(int red, int green, int blue) {
-        int most = Math.max(red, Math.max(green, blue));
-        int least = Math.min(red, Math.min(green, blue));
-        if (2 * (most - least) < most) {
+        int max = Math.max(red, Math.max(green, blue));
+        int min = Math.min(red, Math.min(green, blue));
+        if (2 * (max - min) < max) {
             return NONE;
         }
-        int middle = (most + least + 1) / 2;
+        int middle = (max + min + 1) / 2;
         int index = (red >= middle ? 1 : 0) + (green >= middle ? 2 : 0) + (blue >= middle ? 4 : 0);
         return index == COLOURS - 1 ? NONE : index;
     }

@@ -39,7 +39,7 @@ public record DeployView(
                 .orElse("");
         return new DeployView(
                 new Summary(
-                        Mark.NOT,
+                        Mark.NEUTRAL,
                         name.isEmpty() ? "What do you want to deploy?" : "What is to change in " + name + "?",
                         "Nothing changes before you have seen what will.",
                         "deploy"),

@@ -51,7 +51,7 @@ public record Diagnosis(String task, String where, String what, String hint) {
                 task.getId(),
                 (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)
                         + ", ended " + age + " ago",
-                Words.begun(ExitTexts.how(state, task))
+                Words.capitalized(ExitTexts.how(state, task))
                         + (times > 1
                                 ? ", " + times + " times since " + new Age(health.since(), model.now()).clock()
                                 : "")

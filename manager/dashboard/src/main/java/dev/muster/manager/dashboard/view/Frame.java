@@ -65,7 +65,7 @@ public record Frame(
     private static Summary dated(Summary summary, Freshness freshness, Instant now) {
         return summary.mark() == Mark.OK
                 ? new Summary(
-                        Mark.NOT,
+                        Mark.NEUTRAL,
                         "As of " + new Age(freshness.asOf().orElse(now), now).clock() + ": " + summary.sentence(),
                         summary.more(),
                         summary.title())

@@ -14,10 +14,10 @@ import java.util.Set;
  *
  * @param sentence shown above the page; empty if the answering manager has a leader
  * @param more an explanation of the sentence, with advice
- * @param closed whether changes are impossible now
+ * @param readOnly whether changes are impossible now
  * @param others where the other managers serve the dashboard
  */
-public record Freshness(Mark mark, String sentence, String more, boolean closed, List<Peer> others, Contact contact) {
+public record Freshness(Mark mark, String sentence, String more, boolean readOnly, List<Peer> others, Contact contact) {
     /** An election is usually over within this time, and need not be shown. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
@@ -66,7 +66,7 @@ public record Freshness(Mark mark, String sentence, String more, boolean closed,
 
     /** The time of the data on a page, if it is old. */
     Optional<Instant> asOf() {
-        return contact.leaderless().filter(_ -> closed);
+        return contact.leaderless().filter(_ -> readOnly);
     }
 
     /** The summary of the whole cluster while the data is old: the managers are all that is known. */

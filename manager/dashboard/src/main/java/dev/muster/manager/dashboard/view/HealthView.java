@@ -65,20 +65,20 @@ public record HealthView(
 
     private static Manager manager(PageModel model, Node node, Freshness freshness) {
         // Without a majority, nobody can store that a manager has stopped answering.
-        boolean answers = freshness.closed()
+        boolean answers = freshness.readOnly()
                 ? freshness.contact().answering() > 0
                         && !freshness
                                 .contact()
                                 .silent()
                                 .contains(node.getManagerStatus().getRaftMemberId())
                 : answers(node);
-        String status = freshness.closed()
+        String status = freshness.readOnly()
                 ? "answers, without a leader"
                 : node.getManagerStatus().getLeader() ? "leads" : "follows";
         return new Manager(
                 node.getId(),
                 Nodes.name(node),
-                !answers ? Mark.BAD : freshness.closed() ? Mark.WARN : Mark.OK,
+                !answers ? Mark.BAD : freshness.readOnly() ? Mark.WARN : Mark.OK,
                 answers ? status : "does not answer",
                 node.getManagerStatus().getAddress(),
                 node.getDescription().getEngineVersion(),

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record LogsView(
         Summary summary,
-        LogSearch question,
+        LogSearch query,
         List<Chip> chips,
         List<String> services,
         List<String> nodes,
@@ -43,18 +43,18 @@ public record LogsView(
 
     /** Whether the page follows new lines. */
     public boolean live() {
-        return !lines.isEmpty() && question.until().isEmpty();
+        return !lines.isEmpty() && query.until().isEmpty();
     }
 
-    public static LogsView of(PageModel model, LogSearch question, boolean wrap, boolean times) {
+    public static LogsView of(PageModel model, LogSearch query, boolean wrap, boolean times) {
         ClusterState state = model.state();
-        Optional<String> unknown = unknown(state, question);
-        String problem = question.problem(model.now()).orElse("");
-        boolean readable = !question.isEmpty() && unknown.isEmpty() && problem.isEmpty();
+        Optional<String> unknown = unknown(state, query);
+        String problem = query.problem(model.now()).orElse("");
+        boolean readable = !query.isEmpty() && unknown.isEmpty() && problem.isEmpty();
         return new LogsView(
-                summary(question, unknown),
-                question,
-                chips(question, displayOptions(wrap, times)),
+                summary(query, unknown),
+                query,
+                chips(query, displayOptions(wrap, times)),
                 model.services().stream()
                         .map(ServiceHealth::name)
                         .sorted()
@@ -69,10 +69,10 @@ public record LogsView(
                 wrap,
                 times,
                 problem,
-                question.words(),
+                query.words(),
                 readable
                         ? "/lines?follow=1&tail=500&"
-                                + LogSearch.address(resolved(state, question).fields())
+                                + LogSearch.address(resolved(state, query).fields())
                         : "");
     }
 
@@ -87,10 +87,10 @@ public record LogsView(
         return fields;
     }
 
-    private static List<Chip> chips(LogSearch question, List<LogSearch.Field> displayOptions) {
-        var all = new ArrayList<>(question.fields());
+    private static List<Chip> chips(LogSearch query, List<LogSearch.Field> displayOptions) {
+        var all = new ArrayList<>(query.fields());
         all.addAll(displayOptions);
-        return question.filters().stream()
+        return query.filters().stream()
                 .map(field -> new Chip(
                         field,
                         "/logs?"
@@ -100,34 +100,34 @@ public record LogsView(
                 .toList();
     }
 
-    private static Summary summary(LogSearch question, Optional<String> unknown) {
-        if (question.isEmpty()) {
-            return new Summary(Mark.NOT, "Whose lines do you want to read?", "", "logs");
+    private static Summary summary(LogSearch query, Optional<String> unknown) {
+        if (query.isEmpty()) {
+            return new Summary(Mark.NEUTRAL, "Whose lines do you want to read?", "", "logs");
         }
         if (unknown.isPresent()) {
             return new Summary(Mark.OFF, "There is no " + unknown.get() + ".", "", "logs");
         }
-        var who = Stream.concat(question.services().stream(), question.tasks().stream())
-                .toList();
+        var who =
+                Stream.concat(query.services().stream(), query.tasks().stream()).toList();
         String subject = who.isEmpty() ? "the tasks" : Words.list(who);
-        String location = question.nodes().isEmpty() ? "" : " on " + Words.list(question.nodes());
+        String location = query.nodes().isEmpty() ? "" : " on " + Words.list(query.nodes());
         String verb = who.size() == 1 ? " says" : " say";
-        return question.words().isEmpty()
+        return query.words().isEmpty()
                 ? new Summary(Mark.OK, "What " + subject + location + verb + ".", "", "logs")
-                : new Summary(Mark.OK, "Lines of " + subject + location + " " + question.words() + ".", "", "logs");
+                : new Summary(Mark.OK, "Lines of " + subject + location + " " + query.words() + ".", "", "logs");
     }
 
     /** The first name in the query that matches no object. */
-    private static Optional<String> unknown(ClusterState state, LogSearch question) {
+    private static Optional<String> unknown(ClusterState state, LogSearch query) {
         return Stream.of(
-                        question.services().stream()
+                        query.services().stream()
                                 .filter(name -> state.serviceNamed(name).isEmpty()
                                         && state.service(name).isEmpty())
                                 .map("service "::concat),
-                        question.tasks().stream()
+                        query.tasks().stream()
                                 .filter(name -> tasks(state, name).isEmpty())
                                 .map("task "::concat),
-                        question.nodes().stream()
+                        query.nodes().stream()
                                 .filter(name -> state.nodes().keySet().stream()
                                         .noneMatch(id -> id.equals(name)
                                                 || NodeName.of(state, id).equalsIgnoreCase(name)))
@@ -137,17 +137,17 @@ public record LogsView(
     }
 
     /** Replaces slot names with task ids: {@code web.2} is a different task after each restart. */
-    private static LogSearch resolved(ClusterState state, LogSearch question) {
+    private static LogSearch resolved(ClusterState state, LogSearch query) {
         return new LogSearch(
-                question.services(),
-                question.tasks().stream()
+                query.services(),
+                query.tasks().stream()
                         .flatMap(name -> tasks(state, name).stream())
                         .toList(),
-                question.nodes(),
-                question.text(),
-                question.since(),
-                question.until(),
-                question.errors());
+                query.nodes(),
+                query.text(),
+                query.since(),
+                query.until(),
+                query.errors());
     }
 
     private static List<String> tasks(ClusterState state, String name) {

@@ -15,7 +15,7 @@ public enum Mark {
     /** Off, or ended. */
     OFF,
     /** Not started yet. */
-    NOT;
+    NEUTRAL;
 
     /** Its class in the style sheet. */
     public String css() {

@@ -43,7 +43,7 @@ public final class NodeEvents {
             changes(state, node).map(entry -> of(entry, now)).forEach(events::add);
         }
         events.sort(Comparator.comparing((Event event) -> event.age().at()).reversed());
-        return together(events).stream().limit(MAX).toList();
+        return merged(events).stream().limit(MAX).toList();
     }
 
     private static Optional<Event> of(ClusterState all, Task task, Instant now) {
@@ -75,11 +75,14 @@ public final class NodeEvents {
             default -> entry.getAction() + " by " + entry.getActor().getName();
         };
         return new Event(
-                new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), now), Mark.NOT, text, entry.getResult());
+                new Age(Timestamps.instant(entry.getMeta().getCreatedAt()), now),
+                Mark.NEUTRAL,
+                text,
+                entry.getResult());
     }
 
     /** @param events newest first */
-    private static List<Event> together(List<Event> events) {
+    private static List<Event> merged(List<Event> events) {
         Map<String, List<Event>> alike = new LinkedHashMap<>();
         events.forEach(event ->
                 alike.computeIfAbsent(event.text(), _ -> new ArrayList<>()).add(event));

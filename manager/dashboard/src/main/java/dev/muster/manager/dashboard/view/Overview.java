@@ -121,7 +121,7 @@ public record Overview(
                 .sorted(Comparator.comparing(Nodes::name))
                 .toList();
         if (down.size() > MAX_NODES_APART) {
-            problems.add(together(model, down));
+            problems.add(merged(model, down));
         } else {
             down.forEach(node -> problems.add(down(node, now)));
         }
@@ -148,7 +148,7 @@ public record Overview(
         return new Problem(since, mark, Nodes.name(node), "/nodes/" + node.getId(), text, reason);
     }
 
-    private static Problem together(PageModel model, List<Node> down) {
+    private static Problem merged(PageModel model, List<Node> down) {
         Instant first = down.stream()
                 .map(node -> Timestamps.instant(node.getStatus().getSince()))
                 .min(Comparator.naturalOrder())

@@ -28,7 +28,7 @@ public record PayloadsView(Summary summary, String word, Page<Row> payloads) imp
         long unused = rows.stream().filter(row -> row.users().isNone()).count();
         String all = Words.count(rows.size(), word, word + "s");
         Summary summary = rows.isEmpty()
-                ? new Summary(Mark.NOT, "There are no " + word + "s yet.", "", word + "s")
+                ? new Summary(Mark.NEUTRAL, "There are no " + word + "s yet.", "", word + "s")
                 : new Summary(
                         Mark.OK,
                         unused == 0 ? all + ", all in use." : all + ", " + unused + " not used.",

@@ -17,7 +17,7 @@ final class ServiceSummaries {
         return switch (health.mark()) {
             case BAD, WARN -> trouble(health, runs, risk);
             case RUN -> new Summary(Mark.RUN, is, others(health), runs);
-            case OFF, NOT ->
+            case OFF, NEUTRAL ->
                 new Summary(
                         Mark.OFF,
                         is,

@@ -166,7 +166,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
     static Summary summary(List<ServiceHealth> all) {
         if (all.isEmpty()) {
             return new Summary(
-                    Mark.NOT, "There are no services yet.", "muster service create IMAGE makes one.", "services");
+                    Mark.NEUTRAL, "There are no services yet.", "muster service create IMAGE makes one.", "services");
         }
         List<ServiceHealth> troubled =
                 all.stream().filter(one -> one.mark().isTrouble()).toList();

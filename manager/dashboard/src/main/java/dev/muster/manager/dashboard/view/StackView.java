@@ -158,7 +158,7 @@ public record StackView(
             return unsettled.get();
         }
         return switch (mark) {
-            case OFF, NOT -> new Summary(Mark.OFF, "Nothing of " + name + " runs.", "", name);
+            case OFF, NEUTRAL -> new Summary(Mark.OFF, "Nothing of " + name + " runs.", "", name);
 
             default ->
                 new Summary(

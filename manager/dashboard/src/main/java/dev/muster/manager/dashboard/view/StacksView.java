@@ -83,7 +83,7 @@ public record StacksView(Summary summary, Page<Row> stacks) implements PageView 
     static Summary summary(List<Row> rows) {
         if (rows.isEmpty()) {
             return new Summary(
-                    Mark.NOT,
+                    Mark.NEUTRAL,
                     "There are no stacks yet.",
                     "muster stack deploy -c FILE NAME makes the first one.",
                     "stacks");

@@ -84,7 +84,7 @@ public record Timeline(List<Event> events) {
                 .forEach(entry -> all.add(occurrence(entry)));
         update(service, all);
         all.sort(Comparator.comparing(Occurrence::at).reversed());
-        return new Timeline(together(all).stream()
+        return new Timeline(merged(all).stream()
                 .limit(MAX)
                 .map(events -> event(events, model.now()))
                 .toList());
@@ -123,12 +123,12 @@ public record Timeline(List<Event> events) {
 
     private static Occurrence occurrence(ServiceRevision revision) {
         String what = "Revision " + revision.getRevision() + by(revision.getActor());
-        return new Occurrence(revision.getMeta().getCreatedAt(), Mark.NOT, what, true);
+        return new Occurrence(revision.getMeta().getCreatedAt(), Mark.NEUTRAL, what, true);
     }
 
     private static Occurrence occurrence(Scaling scaling) {
         String what = "Scaled from " + scaling.getBefore() + " to " + scaling.getAfter() + by(scaling.getActor());
-        return new Occurrence(scaling.getAt(), Mark.NOT, what, false);
+        return new Occurrence(scaling.getAt(), Mark.NEUTRAL, what, false);
     }
 
     private static String by(Actor actor) {
@@ -150,21 +150,22 @@ public record Timeline(List<Event> events) {
             case "ShowValue" -> "The value of " + entry.getResult() + " was shown";
             default -> entry.getAction();
         };
-        return new Occurrence(entry.getMeta().getCreatedAt(), Mark.NOT, what + by(entry.getActor()), false);
+        return new Occurrence(entry.getMeta().getCreatedAt(), Mark.NEUTRAL, what + by(entry.getActor()), false);
     }
 
     private static void update(Service service, List<Occurrence> all) {
         UpdateStatus status = service.getUpdateStatus();
         switch (status.getState()) {
             case COMPLETED, ROLLBACK_COMPLETED ->
-                all.add(new Occurrence(status.getCompletedAt(), Mark.OK, Words.begun(status.getMessage()), false));
+                all.add(new Occurrence(
+                        status.getCompletedAt(), Mark.OK, Words.capitalized(status.getMessage()), false));
             case ROLLBACK_STARTED -> all.add(new Occurrence(status.getStartedAt(), Mark.RUN, "Rollback began", false));
             case UNKNOWN, UPDATING, PAUSED, ROLLBACK_PAUSED, UNRECOGNIZED -> {}
         }
     }
 
     /** Merges equal events between two revisions. */
-    private static List<List<Occurrence>> together(List<Occurrence> newestFirst) {
+    private static List<List<Occurrence>> merged(List<Occurrence> newestFirst) {
         List<List<Occurrence>> all = new ArrayList<>();
         Map<String, List<Occurrence>> open = new LinkedHashMap<>();
         for (Occurrence one : newestFirst) {

@@ -115,7 +115,7 @@ public record UpdateView(
             String image = state.revision(newest).getTask().getContainer().getImage();
             boolean sameImage =
                     image.equals(service.getSpec().getTask().getContainer().getImage());
-            return new Slot(name, Mark.NOT, sameImage ? "as before" : "still " + Images.version(image));
+            return new Slot(name, Mark.NEUTRAL, sameImage ? "as before" : "still " + Images.version(image));
         }
         TaskGrid.Dot dot = SlotView.dot(state, newest, tasks);
         return new Slot(
@@ -148,7 +148,7 @@ public record UpdateView(
         String order = config.getOrder() == UpdateConfig.Order.START_FIRST
                 ? ". Each new task runs before the old one stops"
                 : "";
-        long failures = most(config, slots) + 1;
+        long failures = maxFailures(config, slots) + 1;
         String many = failures == 1 ? "a slot fails" : failures + " slots fail";
         return pace
                 + order
@@ -160,12 +160,12 @@ public record UpdateView(
     }
 
     /** How many slots may fail. */
-    private static long most(UpdateConfig config, int slots) {
+    private static long maxFailures(UpdateConfig config, int slots) {
         return (long) Math.floor((double) config.getMaxFailureRatio() * slots);
     }
 
     private static String risk(UpdateConfig config, long failed, int slots, boolean back) {
-        boolean last = failed > 0 && failed >= most(config, slots);
+        boolean last = failed > 0 && failed >= maxFailures(config, slots);
         return switch (config.getFailureAction()) {
             case CONTINUE, UNRECOGNIZED -> "";
             case ROLLBACK -> last ? (back ? "The rollback pauses" : "The update rolls back") + ONE_MORE : "";

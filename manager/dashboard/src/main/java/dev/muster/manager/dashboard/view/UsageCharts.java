@@ -39,7 +39,7 @@ public record UsageCharts(List<Chart> charts, int left) {
     public record Line(String name, String points, boolean ended) {}
 
     private record Series(Task task, String name, List<TaskPoint> points) {
-        long most(ToLongFunction<TaskPoint> value) {
+        long max(ToLongFunction<TaskPoint> value) {
             return points.stream().mapToLong(value).max().orElse(0);
         }
     }
@@ -50,7 +50,7 @@ public record UsageCharts(List<Chart> charts, int left) {
                 .map(task ->
                         new Series(task, SlotView.name(state, task), histories.getOrDefault(task.getId(), List.of())))
                 .filter(series -> !series.points().isEmpty())
-                .sorted(Comparator.comparingLong((Series one) -> -one.most(TaskPoint::memoryBytes)))
+                .sorted(Comparator.comparingLong((Series one) -> -one.max(TaskPoint::memoryBytes)))
                 .toList();
         if (all.isEmpty()) {
             return new UsageCharts(List.of(), 0);
@@ -84,10 +84,10 @@ public record UsageCharts(List<Chart> charts, int left) {
             ToLongFunction<TaskPoint> value,
             long limit,
             LongFunction<String> unit) {
-        long most = Math.max(
-                1, all.stream().mapToLong(series -> series.most(value)).max().orElse(1));
-        boolean near = limit > 0 && limit <= most * 3;
-        long top = near ? Math.max(limit, most) : most;
+        long max = Math.max(
+                1, all.stream().mapToLong(series -> series.max(value)).max().orElse(1));
+        boolean near = limit > 0 && limit <= max * 3;
+        long top = near ? Math.max(limit, max) : max;
         List<Line> lines = new ArrayList<>();
         for (Series series : all) {
             boolean ended = !TaskStates.active(series.task());

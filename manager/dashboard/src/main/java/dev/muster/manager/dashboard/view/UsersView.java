@@ -18,7 +18,7 @@ public record UsersView(Summary summary, Page<Row> users) implements PageView {
         long admins = rows.stream().filter(row -> row.role().equals("admin")).count();
         Summary summary = rows.isEmpty()
                 ? new Summary(
-                        Mark.NOT,
+                        Mark.NEUTRAL,
                         "Nobody has an account yet.",
                         "Until somebody has, muster dashboard on a manager is the only way in.",
                         "users")

@@ -45,7 +45,7 @@ public record VolumeView(Summary summary, String name, String driver, UsedBy use
                         && locations.stream()
                                 .allMatch(location -> location.mark().isTrouble())
                 ? Mark.WARN
-                : locations.isEmpty() ? Mark.NOT : Mark.OK;
+                : locations.isEmpty() ? Mark.NEUTRAL : Mark.OK;
         return new VolumeView(
                 new Summary(
                         mark,

@@ -142,7 +142,7 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
     private static Summary summary(List<Row> rows) {
         if (rows.isEmpty()) {
             return new Summary(
-                    Mark.NOT, "There are no volumes yet.", "A service makes those that it names.", "volumes");
+                    Mark.NEUTRAL, "There are no volumes yet.", "A service makes those that it names.", "volumes");
         }
         long left = rows.stream().filter(row -> row.users().isNone()).count();
         long away = rows.stream()

@@ -58,7 +58,7 @@ final class Words {
     }
 
     /** With a capital first letter. */
-    static String begun(String text) {
+    static String capitalized(String text) {
         return text.isEmpty() ? text : LetterCase.upper(text.substring(0, 1)) + text.substring(1);
     }
 
@@ -79,7 +79,9 @@ final class Words {
         if (text.isEmpty()) {
             return text;
         }
-        String begun = begun(text);
-        return begun.endsWith(".") || begun.endsWith("?") || begun.endsWith("!") ? begun : begun + ".";
+        String capitalized = capitalized(text);
+        return capitalized.endsWith(".") || capitalized.endsWith("?") || capitalized.endsWith("!")
+                ? capitalized
+                : capitalized + ".";
     }
 }

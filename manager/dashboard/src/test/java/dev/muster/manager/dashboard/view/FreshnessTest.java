@@ -43,7 +43,7 @@ class FreshnessTest {
     void withALeaderThereIsNothingToSayAndTheOthersAreKnown() {
         assertThat(Freshness.of(cluster.state(), Contacts.withLeader("a"), SINCE))
                 .satisfies(well -> assertThat(well.sentence()).isEmpty())
-                .satisfies(well -> assertThat(well.closed()).isFalse())
+                .satisfies(well -> assertThat(well.readOnly()).isFalse())
                 .satisfies(well -> assertThat(well.others()).containsExactly(new Peer("host-b", "https://b:9377")));
     }
 
@@ -52,7 +52,7 @@ class FreshnessTest {
         assertThat(freshness(1, 0, "").sentence()).isEmpty();
         assertThat(freshness(2, 0, ""))
                 .satisfies(electing -> assertThat(electing.sentence()).isEqualTo("The managers are electing a leader."))
-                .satisfies(electing -> assertThat(electing.closed()).isFalse());
+                .satisfies(electing -> assertThat(electing.readOnly()).isFalse());
     }
 
     @Test
@@ -63,7 +63,7 @@ class FreshnessTest {
         assertThat(cutOff.more())
                 .startsWith("Look at the other managers first.")
                 .contains(OUTAGE);
-        assertThat(cutOff.closed()).isTrue();
+        assertThat(cutOff.readOnly()).isTrue();
         assertThat(cutOff.others()).hasSize(1);
     }
 
@@ -73,7 +73,7 @@ class FreshnessTest {
         assertThat(minority.sentence())
                 .isEqualTo("Only 2 of 3 managers answer, since 00:00:00 UTC. Nothing can be changed.");
         assertThat(minority.more()).isEqualTo(OUTAGE + ".");
-        assertThat(minority.closed()).isTrue();
+        assertThat(minority.readOnly()).isTrue();
     }
 
     @Test

@@ -28,8 +28,8 @@ class LogsViewTest {
     }
 
     private LogsView view(Map<String, List<String>> address) {
-        var question = LogSearch.of(name -> address.getOrDefault(name, List.of()));
-        return LogsView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()), question, true, true);
+        var query = LogSearch.of(name -> address.getOrDefault(name, List.of()));
+        return LogsView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()), query, true, true);
     }
 
     @Test
