@@ -2,36 +2,15 @@
  * The dashboard in a real browser, as an operator uses it. DASHBOARD_LINK is what `muster dashboard` printed; the cluster has the
  * services `web`, which runs with the volume `notes`, `book`, whose two tasks have written 1501 lines each, `crash`, which fails,
  * `slow`, whose updates take an hour, and `lost`, which no node fits, and a volume `spare` that nothing uses.
- * Pictures of the pages go to PICTURES.
  */
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { chromium } from "playwright-core";
+import { AXE_OPTIONS, inspectPages, POLL, VIEWPORT, WIDTHS } from "./pages.js";
 
 const link = process.env.DASHBOARD_LINK ?? "";
 const site = new URL(link).origin;
-const pictures = process.env.PICTURES ?? "";
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const PAGES = { overview: "/", services: "/services", service: "/services/web", failing: "/services/crash" };
-const MORE_PAGES = {
-  stack: "/stacks/shop",
-  nodes: "/nodes",
-  node: "/nodes/node-1",
-  stacks: "/stacks",
-  logs: "/logs?service=web",
-  search: "/logs?service=web&service=crash&q=payments",
-  health: "/health",
-  networks: "/networks",
-  secrets: "/secrets",
-  config: "/configs/app.conf",
-  volumes: "/volumes",
-  volume: "/volumes/notes",
-  users: "/users",
-  audit: "/audit",
-  deploy: "/deploy",
-};
 
 /** @type {import("playwright-core").Browser} */
 let browser;
@@ -49,12 +28,11 @@ async function open(address) {
 }
 
 before(async () => {
-  mkdirSync(pictures, { recursive: true });
   browser = await chromium.launch({
     executablePath: "/usr/bin/chromium",
     args: ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update"],
   });
-  context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1280, height: 900 } });
+  context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: VIEWPORT, reducedMotion: "reduce" });
   page = await context.newPage();
   page.setDefaultTimeout(30_000);
   page.on("console", (message) => {
@@ -211,7 +189,7 @@ test("logs of all tasks are read together, as they come", async () => {
   await page.locator("#log .task", { hasText: "web.1" }).first().waitFor();
   await page.locator("#log .task", { hasText: "web.3" }).first().waitFor();
   const lines = await page.locator("#log li").count();
-  await page.waitForFunction((before) => document.querySelectorAll("#log li").length > before, lines);
+  await page.waitForFunction((before) => document.querySelectorAll("#log li").length > before, lines, POLL);
 });
 
 test("a config is replaced, and shows what is in it", async () => {
@@ -299,14 +277,14 @@ test("who scrolls up reads older lines, each once and in order, and goes on at t
   const pages = page.locator("#log li", { hasText: "page" });
   await page.locator("#log .a1", { hasText: "last" }).first().waitFor();
   assert.equal(await pages.count(), 500);
-  while ((await pages.count()) < 3002) {
-    const before = await pages.count();
+  const lines = page.locator("#log [data-place]");
+  for (let shown = 500; shown < 3002; shown = await lines.count()) {
     await page.locator("#log").evaluate((list) => list.scrollTo(0, 0));
-    await page.waitForFunction((count) => document.querySelectorAll("#log [data-place]").length > count, before);
+    await page.waitForFunction((count) => document.querySelectorAll("#log [data-place]").length > count, shown, POLL);
   }
-  await page.getByText("Paused. New lines wait.").waitFor();
+  await page.locator("#log-state").getByText("Paused. New lines wait.").waitFor();
   for (const task of ["book.1", "book.2"]) {
-    const said = await page
+    const texts = await page
       .locator("#log")
       .evaluate(
         (list, name) =>
@@ -315,10 +293,10 @@ test("who scrolls up reads older lines, each once and in order, and goes on at t
             .map((line) => line.lastElementChild?.textContent),
         task,
       );
-    assert.deepEqual(said, [...Array.from({ length: 1500 }, (_, i) => `page ${i + 1}`), "last page"], task);
+    assert.deepEqual(texts, [...Array.from({ length: 1500 }, (_, i) => `page ${i + 1}`), "last page"], task);
   }
   await page.keyboard.press("Space");
-  await page.getByText("New lines appear here.").waitFor();
+  await page.locator("#log-state").getByText("New lines appear here.").waitFor();
 });
 
 test("logs can be downloaded, and shown without times", async () => {
@@ -371,39 +349,31 @@ test("eight tabs that are open at once all follow the cluster", async () => {
   const times = await Promise.all(tabs.map((tab) => tab.locator(".clock time").getAttribute("datetime")));
   await Promise.all(
     tabs.map((tab, i) =>
-      tab.waitForFunction((time) => document.querySelector(".clock time")?.getAttribute("datetime") !== time, times[i]),
+      tab.waitForFunction(
+        (time) => document.querySelector(".clock time")?.getAttribute("datetime") !== time,
+        times[i],
+        POLL,
+      ),
     ),
   );
   await Promise.all(tabs.map((tab) => tab.close()));
 });
 
-for (const scheme of /** @type {const} */ (["light", "dark"])) {
-  test(`every page is for everybody, ${scheme}`, async () => {
-    await page.emulateMedia({ colorScheme: scheme });
-    for (const [name, address] of Object.entries({ ...PAGES, ...MORE_PAGES })) {
-      await open(address);
-      await page.screenshot({ path: `${pictures}/${name}-${scheme}.png`, fullPage: true });
-      await page.evaluate(axe);
-      const found = await page.evaluate(
-        "axe.run().then(result => result.violations.map(one => one.id + ': ' + one.nodes[0].html))",
-      );
-      assert.deepEqual(found, [], name);
-    }
-  });
+/** @type {ReturnType<typeof inspectPages> | undefined} */
+let inspection;
+
+/** @param {string | number} variant a colour scheme or a width */
+async function problemsIn(variant) {
+  inspection ??= inspectPages(page, site);
+  return (await inspection)[variant];
 }
 
-// At 200 % zoom, a window of 1280 pixels has 640.
-for (const width of [640, 360]) {
-  test(`no page is wider than a window of ${width} pixels`, async () => {
-    await page.setViewportSize({ width, height: 800 });
-    const tooWide = [];
-    for (const [name, address] of Object.entries({ ...PAGES, ...MORE_PAGES })) {
-      await open(address);
-      await page.screenshot({ path: `${pictures}/${name}-${width}.png`, fullPage: true });
-      if (Number(await page.evaluate("document.documentElement.scrollWidth")) > width) tooWide.push(name);
-    }
-    assert.deepEqual(tooWide, []);
-  });
+for (const [scheme] of AXE_OPTIONS) {
+  test(`every page is for everybody, ${scheme}`, async () => assert.deepEqual(await problemsIn(scheme), []));
+}
+
+for (const width of WIDTHS) {
+  test(`no page is wider than a window of ${width} pixels`, async () => assert.deepEqual(await problemsIn(width), []));
 }
 
 test("the browser has nothing to complain about", () => {

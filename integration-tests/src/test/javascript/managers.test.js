@@ -19,15 +19,15 @@ let page;
 const next = (step) => appendFileSync(process.env.STEPS ?? "", `${step}\n`);
 
 /** @param {string} text */
-const says = (text) => page.locator("#banner").getByText(text).waitFor();
-const saysNothing = () => page.locator("#banner").waitFor({ state: "hidden" });
+const bannerShows = (text) => page.locator("#banner").getByText(text).waitFor();
+const bannerIsHidden = () => page.locator("#banner").waitFor({ state: "hidden" });
 
 before(async () => {
   browser = await chromium.launch({
     executablePath: "/usr/bin/chromium",
     args: ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update"],
   });
-  page = await (await browser.newContext({ ignoreHTTPSErrors: true })).newPage();
+  page = await (await browser.newContext({ ignoreHTTPSErrors: true, reducedMotion: "reduce" })).newPage();
   page.setDefaultTimeout(90_000);
   await page.goto(link);
   await page.waitForSelector("#live");
@@ -49,8 +49,8 @@ test("a change of leader is over by itself, and then changes work", async () => 
 
 test("without a majority it says since when, where else to look, and that nothing can be changed", async () => {
   next("kill the other one");
-  await says("This manager hears no other one since");
-  await says("2 of 3 managers do not answer");
+  await bannerShows("This manager hears no other one since");
+  await bannerShows("2 of 3 managers do not answer");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isDisabled());
   await page.locator("body.stale #live", { hasText: "as of" }).waitFor();
   await page.getByRole("link", { name: "Health", exact: true }).click();
@@ -60,16 +60,16 @@ test("without a majority it says since when, where else to look, and that nothin
   const other = page.locator("#banner a").first();
   assert.match((await other.getAttribute("href")) ?? "", /^https:\/\/.*:9377$/);
   next("start both");
-  await saysNothing();
+  await bannerIsHidden();
   await page.locator("#open-scale:not([disabled])").waitFor();
 });
 
 test("when its own manager is gone the page stays, names the others, and goes on when it is back", async () => {
   next("kill this one");
-  await says("This manager has not answered since");
+  await bannerShows("This manager has not answered since");
   assert.ok(await page.getByRole("button", { name: "Scale…" }).isVisible());
   assert.ok((await page.locator("#banner a").count()) > 0);
   next("start this one");
-  await saysNothing();
+  await bannerIsHidden();
   await page.locator("#live", { hasText: /^live$/ }).waitFor();
 });

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * An operator outside of the cluster opens the link that a manager prints. Screenshots of all pages are saved in
- * {@code target/dashboard}.
+ * An operator outside of the cluster opens the link that a manager prints. With {@code MUSTER_SCREENSHOTS=1},
+ * screenshots of all pages are saved in {@code target/dashboard}.
  */
 @OnCluster(managers = 3, workers = 1)
 @Order(130)
@@ -37,10 +37,15 @@ class DashboardIT {
     @Test
     @Order(1)
     void anOperatorFindsWhatIsWrongAndChangesIt() {
+        String link = cluster.type(1, "muster dashboard").ok().strip();
+        // Side by side, because each command watches its service for some seconds.
         cluster.type(1, """
-            muster service create --quiet --name web --replicas 2 --mount type=volume,source=notes,target=/notes busybox sh -c 'while true; do echo served; sleep 1; done' &&
-            muster service create --quiet --name once --mode replicated-job --mount type=volume,source=spare,target=/spare busybox sh -c 'echo left > /spare/over' &&
+            muster service create --quiet --name caller-1 --constraint node.hostname==node-1 --init busybox sleep 1h & one=$!
+            muster service create --quiet --name caller-4 --constraint node.hostname==node-4 --init busybox sleep 1h & four=$!
+            muster service create --quiet --name web --replicas 2 --mount type=volume,source=notes,target=/notes busybox sh -c 'while true; do echo served; sleep 1; done' & web=$!
+            muster service create --quiet --name once --mode replicated-job --mount type=volume,source=spare,target=/spare busybox sh -c 'echo left > /spare/over' & once=$!
             muster service create --quiet --name slow --replicas 3 --update-delay 30m --update-order start-first --init busybox sleep 1h &&
+            wait $one && wait $four && wait $web && wait $once &&
             muster service rm once &&
             muster service create -d --name book --replicas 2 busybox sh -c 'i=0; while [ $i -lt 1500 ]; do i=$((i+1)); echo page $i; done; printf "\\033[31mlast\\033[0m page\\n"; sleep 1h' &&
             muster service create -d --name lost --constraint node.labels.disk==ssd busybox sleep 1h &&
@@ -48,12 +53,14 @@ class DashboardIT {
             echo 'correct horse battery' | muster user add ann
             """).ok();
         var tests = TestCluster.repository().resolve("integration-tests");
-        String link = cluster.type(1, "muster dashboard").ok().strip();
+        String screenshots = "1".equals(System.getenv("MUSTER_SCREENSHOTS"))
+                ? tests.resolve("target/dashboard").toString()
+                : "";
         containersDoNotReachIt();
 
-        try (Background browser = cluster.outsideInBackground("env DASHBOARD_LINK='" + link + "' PICTURES="
-                + tests.resolve("target/dashboard") + " node --test --test-reporter=tap "
-                + tests.resolve("src/test/javascript/dashboard.test.js"))) {
+        try (Background browser = cluster.outsideInBackground(
+                "env DASHBOARD_LINK='" + link + "' SCREENSHOTS=" + screenshots + " node --test --test-reporter=tap "
+                        + tests.resolve("src/test/javascript/dashboard.test.js"))) {
             report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(10)), browser.out());
         }
     }
@@ -76,20 +83,14 @@ class DashboardIT {
     /** Not even a worker's containers, whose traffic leaves with the worker's address. */
     private void containersDoNotReachIt() {
         String ask = "for port in 2377 9377; do nc -w 2 " + cluster.address(1) + " $port </dev/null >/dev/null 2>&1"
-                + " && echo $port; done; true";
+                + " && echo $port & done; wait";
         for (int host : List.of(1, 4)) {
-            cluster.type(
-                            1,
-                            "muster service create --quiet --name caller --constraint node.hostname==node-" + host
-                                    + " busybox sleep 1h")
-                    .ok();
+            String command = "muster exec caller-" + host + ".1 sh -c '" + ask + "'";
             Eventually.within(
                     Duration.ofSeconds(30),
-                    () -> assertThat(cluster.type(1, "muster exec caller.1 sh -c '" + ask + "'")
-                                    .out())
-                            .isEqualTo("2377\n"));
-            cluster.type(1, "muster service rm caller").ok();
+                    () -> assertThat(cluster.type(1, command).out()).isEqualTo("2377\n"));
         }
+        cluster.type(1, "muster service rm caller-1 caller-4").ok();
     }
 
     /** The page of host 1 is open meanwhile; the leader is another one. */
