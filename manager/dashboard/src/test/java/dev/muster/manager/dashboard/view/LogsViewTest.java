@@ -90,7 +90,7 @@ class LogsViewTest {
     void coloursBecomeClassesAndOtherControlsAreShown() {
         assertThat(Terminal.pieces(
                         "\u001b[1;31merror\u001b[22m:\u001b[m disk \u001b[2K\u0007full\u202e\r\n", Optional.empty()))
-                .containsExactly(piece("error", "a1 b"), piece(":", "a1"), piece(" disk ␇full\\u202e", ""));
+                .containsExactly(piece("error", "a1 bold"), piece(":", "a1"), piece(" disk ␇full\\u202e", ""));
         assertThat(Terminal.pieces("\u001b[38;5;208morange\u001b[38;2;90;90;95mgrey\u001b[94mblue", Optional.empty()))
                 .containsExactly(piece("orange", "a3"), piece("grey", ""), piece("blue", "a4"));
         assertThat(Terminal.pieces("a \u001b[32mgood day", Optional.of(LogPattern.of("a g"))))
