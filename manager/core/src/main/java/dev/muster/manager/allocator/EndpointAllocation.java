@@ -9,9 +9,12 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.Service;
 import dev.muster.api.VirtualIp;
 import dev.muster.manager.state.ClusterState;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +64,12 @@ final class EndpointAllocation {
         }
         var pool = ports();
         pool.release(service);
-        var kept = new ArrayList<>(stored.getPortsList());
+        var kept = numbers(stored);
         for (var port : spec.getPortsList()) {
             var published = port;
             if (port.getPublishedPort() == 0 && PortPool.isIngress(port)) {
-                var number = takeKept(kept, port)
+                var number = Optional.ofNullable(kept.get(port))
+                        .map(Deque::poll)
                         .filter(earlier -> pool.conflict(service, withNumber(port, earlier))
                                 .isEmpty())
                         .or(() -> pool.dynamic(port.getProtocol()));
@@ -85,15 +89,16 @@ final class EndpointAllocation {
         return Optional.empty();
     }
 
-    /** The number that the same port was given before. */
-    private static Optional<Integer> takeKept(List<PortConfig> kept, PortConfig port) {
-        for (var earlier : kept) {
-            if (withNumber(earlier, 0).equals(port) && earlier.getPublishedPort() != 0) {
-                kept.remove(earlier);
-                return Optional.of(earlier.getPublishedPort());
+    /** The numbers that were given before, by the port without its number. */
+    private static Map<PortConfig, Deque<Integer>> numbers(Endpoint stored) {
+        var numbers = new HashMap<PortConfig, Deque<Integer>>();
+        for (var port : stored.getPortsList()) {
+            if (port.getPublishedPort() != 0) {
+                numbers.computeIfAbsent(withNumber(port, 0), _ -> new ArrayDeque<>())
+                        .add(port.getPublishedPort());
             }
         }
-        return Optional.empty();
+        return numbers;
     }
 
     private static PortConfig withNumber(PortConfig port, int number) {

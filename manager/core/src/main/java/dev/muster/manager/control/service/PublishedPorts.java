@@ -13,6 +13,7 @@ import dev.muster.manager.state.ClusterState;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,10 +52,11 @@ final class PublishedPorts {
      * and updates of the service must stay possible.
      */
     static void requireNotOwn(ClusterState state, EndpointSpec wanted, EndpointSpec before) {
+        var had = before.getPortsList().stream().map(Port::of).collect(Collectors.toSet());
         var own = OwnPorts.of(state.cluster(), state.nodes().values());
         for (var port : wanted.getPortsList()) {
             var use = own.use(port.getProtocol(), port.getPublishedPort());
-            if (use.isPresent() && before.getPortsList().stream().map(Port::of).noneMatch(Port.of(port)::equals)) {
+            if (use.isPresent() && !had.contains(Port.of(port))) {
                 throw ControlFailure.invalid("port " + port.getPublishedPort() + "/" + word(port.getProtocol())
                         + " cannot be published: " + use.get() + "; choose another published port");
             }
@@ -63,9 +65,9 @@ final class PublishedPorts {
 
     /** Refuses mesh ports on which a process of some host listens. Host-mode ports are checked by their node. */
     static void requireNoListener(ClusterState state, EndpointSpec wanted, EndpointSpec before) {
+        var had = before.getPortsList().stream().map(Port::of).collect(Collectors.toSet());
         for (var port : wanted.getPortsList()) {
-            if (port.getPublishMode() != PublishMode.PUBLISH_INGRESS
-                    || before.getPortsList().stream().map(Port::of).anyMatch(Port.of(port)::equals)) {
+            if (port.getPublishMode() != PublishMode.PUBLISH_INGRESS || had.contains(Port.of(port))) {
                 continue;
             }
             var hosts = HostListeners.at(state.nodes().values(), port.getProtocol(), port.getPublishedPort());
