@@ -44,15 +44,14 @@ test_other_modules() {
     done
 }
 
-# On one processor, because the cluster beside it needs the other.
 test_simulation() {
-    export JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=1
+    lower_priority
     junit simulation manager/core "$tagged" "$of_simulation"
 }
 
 # Checks that sim.sh works, with other seeds than those of the tests.
 test_sim_script() {
-    export JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=1
+    lower_priority
     if "$deploy/sim.sh" --seeds 10 --from 10001 --no-build; then pass; else fail "sim.sh --seeds 10 --from 10001"; fi
 }
 
@@ -71,8 +70,13 @@ test_other_runtimes() {
     with_runtimes sid RuncRealTest
 }
 
-# clusters NAME PATTERN
-clusters() { with_cached_daemons junit "$1" integration-tests "$on_cluster" "$2"; }
+# clusters NAME PATTERN. A node that misses its heartbeats on a busy machine rightly loses its tasks, which the test of a
+# cluster's life would take for a fault. So these wait for its end.
+clusters() {
+    await_job build_daemon_cache
+    await_job cluster_life
+    with_cached_daemons junit "$1" integration-tests "$on_cluster" "$2"
+}
 
 # The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
 of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|Ssh).*'
@@ -97,7 +101,7 @@ cluster_others() {
 linters="test_scripts test_other_languages test_monitoring test_jdk test_repetition"
 computing="test_simulation test_package_build test_sim_script"
 units="test_manager test_worker test_overlay ${all:+test_other_runtimes} test_other_modules"
-on_clusters="cluster_managers cluster_clients cluster_guide cluster_dashboard cluster_others cluster_trust cluster_faults test_package"
+on_clusters="cluster_managers cluster_clients cluster_guide cluster_dashboard cluster_others cluster_faults cluster_trust test_package"
 
 need_root
 "$deploy/host-setup.sh" --tests
@@ -107,10 +111,7 @@ side_by_side build_and_verify "$linters ${with_clusters:+build_images test_hosts
 if grep -q ^build_ "$results/failed"; then
     skip "all tests of the program" "the build failed"
 elif [ -n "$with_clusters" ]; then
-    # A node that misses its heartbeats on a busy machine rightly loses its tasks. So only one job runs beside the cluster's
-    # life, and it uses one processor.
-    side_by_side "cluster_life $computing" "$computing"
-    side_by_side "$on_clusters $units" "$on_clusters $units" "$units"
+    side_by_side "cluster_life $on_clusters $units" "build_daemon_cache $computing $on_clusters $units" "$units $on_clusters"
     job late_classes_alone
     job test_quickstart
 else

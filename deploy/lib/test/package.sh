@@ -4,6 +4,7 @@
 dist=$deploy/dist/target
 
 test_package_build() {
+    lower_priority
     step "dist/build.sh, twice"
     rm -rf "$dist"
     if "$deploy/dist/build.sh" && (cd "$dist" && sha256sum muster*.deb muster*.tar.gz >sums); then pass; else fail "dist/build.sh"; fi
@@ -20,6 +21,7 @@ test_package_build() {
 # Uses what test_package_build has made.
 test_package() {
     local root
+    await_job test_package_build
     step "install.sh of the archive"
     if installs "$dist"/muster-*.tar.gz; then pass; else fail "install.sh"; fi
     step "the package on a host that had the archive"
