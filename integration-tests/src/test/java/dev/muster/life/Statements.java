@@ -80,7 +80,7 @@ record Statements(TestCluster cluster, Model model, Census census) {
     /** A manager reaches a container of each host: with a command, and with a relayed request. */
     void checkNodeCalls() {
         for (Container container : census.of(Service.EDGE)) {
-            String calls = "docker exec $id printenv SERVICE && docker inspect -f '{{.State.Running}}' $id";
+            String calls = "docker exec $id sh -c 'echo $SERVICE' && docker inspect -f '{{.State.Running}}' $id";
             assertThat(cluster.type(model.manager(), "id=" + container.id() + "; " + calls)
                             .lines())
                     .as("%s, through a manager", container)
