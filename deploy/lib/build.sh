@@ -52,7 +52,7 @@ build_with() {
     # The same commit gives the same jars, whenever it is built.
     time=$(commit_time)
     # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.
-    (cd "$tree" && env --default-signal=INT,QUIT timeout --foreground 60m mvn -B -q -T 2 "$@" -Dmuster.commit="$commit" \
+    (cd "$tree" && env --default-signal=INT,QUIT timeout --foreground 60m mvn -B -q "$@" -Dmuster.commit="$commit" \
         -Dproject.build.outputTimestamp="$(date -u -d "@$time" +%FT%TZ)" >&2) || {
         rm -f "$started"
         die "the build failed, see above"
