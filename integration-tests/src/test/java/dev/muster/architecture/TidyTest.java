@@ -46,11 +46,13 @@ class TidyTest {
 
     private static Path root;
     private static List<Path> files;
+    private static List<CompilationUnitTree> units;
 
     @BeforeAll
     static void list() {
         root = SourceTree.root();
         files = SourceTree.files();
+        units = SourceTree.parse(files);
         assertThat(files).hasSizeGreaterThan(100);
     }
 
@@ -75,7 +77,7 @@ class TidyTest {
                 tooLong.put(name(file), lines);
             }
         }
-        for (CompilationUnitTree unit : SourceTree.parse(files)) {
+        for (CompilationUnitTree unit : units) {
             methods(unit).forEach((method, lines) -> {
                 if (lines > MAX_METHOD) {
                     tooLong.put(name(Path.of(unit.getSourceFile().toUri())) + "#" + method, lines);
@@ -137,7 +139,7 @@ class TidyTest {
     @Test
     void typesHaveTellingNames() {
         List<String> banned = new ArrayList<>();
-        for (CompilationUnitTree unit : SourceTree.parse(files)) {
+        for (CompilationUnitTree unit : units) {
             new TreeScanner<Void, Void>() {
                 @Override
                 public Void visitClass(ClassTree type, Void none) {
