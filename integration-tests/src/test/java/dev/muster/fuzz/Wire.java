@@ -55,7 +55,7 @@ final class Wire {
         var channel = new EmbeddedChannel(new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel served) {
-                protocol.speak(served, Optional.empty());
+                protocol.install(served, Optional.empty());
                 var codec = served.pipeline().context(HttpServerCodec.class).name();
                 served.pipeline().addAfter(codec, "bodies", new BodyCount());
             }

@@ -38,7 +38,7 @@ public final class HttpProtocol {
      *
      * @param timeouts the timeouts for a client on a network; empty for root on a unix socket, who has no timeouts
      */
-    public void speak(Channel channel, Optional<ClientTimeouts> timeouts) {
+    public void install(Channel channel, Optional<ClientTimeouts> timeouts) {
         var timer = timeouts.map(times -> new RequestTimer(channel, times));
         timer.ifPresent(channel.pipeline()::addLast);
         int headerBytes = timeouts.isPresent() ? MAX_REMOTE_HEADERS_BYTES : MAX_HEADERS_BYTES;

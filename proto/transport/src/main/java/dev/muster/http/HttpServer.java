@@ -159,7 +159,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private void serve(Channel channel, Optional<ClientTimeouts> timeouts) {
-        protocol.speak(channel, timeouts);
+        protocol.install(channel, timeouts);
         connections.add(channel);
     }
 

@@ -21,7 +21,7 @@ class RemoteLimitsTest {
     @BeforeEach
     void connect() throws Exception {
         new HttpProtocol(exchange -> exchange.respond(204), requests::add)
-                .speak(channel, Optional.of(ClientTimeouts.USUAL));
+                .install(channel, Optional.of(ClientTimeouts.USUAL));
         channel.register();
         channel.freezeTime();
     }

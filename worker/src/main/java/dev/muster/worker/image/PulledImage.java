@@ -3,6 +3,6 @@ package dev.muster.worker.image;
 /**
  * An image that was pulled from its registry.
  *
- * @param news whether the name is new or now refers to a different image
+ * @param downloaded whether the name is new or now refers to a different image
  */
-public record PulledImage(String digest, boolean news) {}
+public record PulledImage(String digest, boolean downloaded) {}

@@ -91,9 +91,9 @@ class UserImagesRealTest {
         Path work = Files.createDirectories(temporary.resolve("work-moved"));
         ImageReference ref = registry.push(TestImage.busybox(work).write("layout"), "team/moved:1");
         assertThat(hand.pull(ref, "linux/amd64", registry.auth(), PullProgress.ignored())
-                        .news())
+                        .downloaded())
                 .isTrue();
-        assertThat(hand.pull(ref, "", registry.auth(), PullProgress.ignored()).news())
+        assertThat(hand.pull(ref, "", registry.auth(), PullProgress.ignored()).downloaded())
                 .isFalse();
         hand.tag(ref.familiar(), ImageReference.parse("moved:2"));
         UserImage before = hand.find("moved:2");
@@ -172,7 +172,7 @@ class UserImagesRealTest {
         images.ensure(newer, registry.auth(), PullProgress.ignored());
         assertThat(hand.find(pulled.toString()).digest()).isEqualTo(digest);
         assertThat(hand.pull(pulled, "", registry.auth(), PullProgress.ignored())
-                        .news())
+                        .downloaded())
                 .isTrue();
         assertThat(images.collector().collect(Set.of(), Duration.ZERO)).anyMatch(name -> name.endsWith(digest));
     }

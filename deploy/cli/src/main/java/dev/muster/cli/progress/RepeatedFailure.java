@@ -46,7 +46,7 @@ final class RepeatedFailure {
             Comparator.comparing(task -> Timestamps.instant(task.getMeta().getCreatedAt()));
 
     /** By slot or node: when it was first seen without a task that could still run. */
-    private final Map<String, Long> standingSinceNanos = new HashMap<>();
+    private final Map<String, Long> failingSinceNanos = new HashMap<>();
 
     /** By slot or node: restarts that do not count, because they happened before the wait began. */
     private final Map<String, Long> earlierRestarts = new HashMap<>();
@@ -89,13 +89,13 @@ final class RepeatedFailure {
             boolean well = tasks.stream().anyMatch(task -> isWell(task, job)) || isThrough(tasks);
             long restarts = restarts(place.getKey(), tasks);
             if (well || (ended.isEmpty() && restarts == 0)) {
-                standingSinceNanos.remove(place.getKey());
+                failingSinceNanos.remove(place.getKey());
                 continue;
             }
             Task last = ended.isEmpty() ? tasks.getLast() : ended.getLast();
-            long since = standingSinceNanos.computeIfAbsent(place.getKey(), _ -> nanos);
+            long since = failingSinceNanos.computeIfAbsent(place.getKey(), _ -> nanos);
             if (tried) {
-                standingSinceNanos.put(place.getKey(), nanos);
+                failingSinceNanos.put(place.getKey(), nanos);
             }
             long seen = ended.stream()
                     .filter(task -> !ignored.contains(task.getId()))

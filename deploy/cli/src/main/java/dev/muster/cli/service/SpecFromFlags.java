@@ -52,13 +52,13 @@ final class SpecFromFlags {
                         .putAllLabels(Pairs.map(flags.list("label"))));
         mode(spec);
         boolean job = spec.hasReplicatedJob() || spec.hasGlobalJob();
-        if (job && (SpecParts.saysUpdate(flags, "update") || SpecParts.saysUpdate(flags, "rollback"))) {
+        if (job && (SpecParts.hasUpdateFlags(flags, "update") || SpecParts.hasUpdateFlags(flags, "rollback"))) {
             throw new CommandFailure("update and rollback configuration is not supported for jobs");
         }
-        if (SpecParts.saysUpdate(flags, "update")) {
+        if (SpecParts.hasUpdateFlags(flags, "update")) {
             spec.setUpdate(SpecParts.update(flags, "update", SpecParts.defaultUpdate()));
         }
-        if (SpecParts.saysUpdate(flags, "rollback")) {
+        if (SpecParts.hasUpdateFlags(flags, "rollback")) {
             spec.setRollback(SpecParts.update(flags, "rollback", SpecParts.defaultUpdate()));
         }
         EndpointSpec.Builder endpoint = EndpointSpec.newBuilder().setMode(SpecParts.endpointMode(flags));
@@ -108,7 +108,7 @@ final class SpecFromFlags {
                                 .toList())
                         .setMaxReplicas(flags.number("replicas-max-per-node")));
         flags.list("network").forEach(network -> task.addNetworks(NetworkOption.parse(network)));
-        if (SpecParts.saysRestart(flags)) {
+        if (SpecParts.hasRestartFlags(flags)) {
             task.setRestart(SpecParts.restart(flags, SpecParts.defaultRestart()));
         }
         logDriver(flags).ifPresent(task::setLogDriver);
@@ -154,7 +154,7 @@ final class SpecFromFlags {
         if (flags.has("stop-grace-period")) {
             container.setStopGracePeriod(Durations.of(flags.duration("stop-grace-period")));
         }
-        if (SpecParts.saysHealth(flags)) {
+        if (SpecParts.hasHealthFlags(flags)) {
             container.setHealthcheck(SpecParts.health(flags, HealthConfig.getDefaultInstance()));
         }
         if (flags.hasAny("dns", "dns-search", "dns-option")) {

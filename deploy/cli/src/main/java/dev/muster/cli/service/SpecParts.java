@@ -34,7 +34,7 @@ final class SpecParts {
 
     private SpecParts() {}
 
-    static boolean saysUpdate(Arguments flags, String kind) {
+    static boolean hasUpdateFlags(Arguments flags, String kind) {
         return flags.hasAny(
                 kind + "-parallelism",
                 kind + "-delay",
@@ -77,7 +77,7 @@ final class SpecParts {
                                 "invalid --" + flag + " \"" + word + "\": expected " + vocabulary.choice())));
     }
 
-    static boolean saysRestart(Arguments flags) {
+    static boolean hasRestartFlags(Arguments flags) {
         return flags.hasAny(RESTART);
     }
 
@@ -103,7 +103,7 @@ final class SpecParts {
         return policy.build();
     }
 
-    static boolean saysHealth(Arguments flags) {
+    static boolean hasHealthFlags(Arguments flags) {
         return flags.hasAny(HEALTH) || flags.is("no-healthcheck");
     }
 

@@ -49,15 +49,15 @@ final class SpecUpdate {
                 .putAllLabels(labels(current.getAnnotations().getLabelsMap(), "label"));
         mode(spec);
         for (String kind : List.of("update", "rollback")) {
-            if (SpecParts.saysUpdate(flags, kind) && (spec.hasReplicatedJob() || spec.hasGlobalJob())) {
+            if (SpecParts.hasUpdateFlags(flags, kind) && (spec.hasReplicatedJob() || spec.hasGlobalJob())) {
                 throw new CommandFailure("update and rollback configuration is not supported for jobs");
             }
         }
-        if (SpecParts.saysUpdate(flags, "update")) {
+        if (SpecParts.hasUpdateFlags(flags, "update")) {
             var base = spec.hasUpdate() ? spec.getUpdate() : SpecParts.defaultUpdate();
             spec.setUpdate(SpecParts.update(flags, "update", base));
         }
-        if (SpecParts.saysUpdate(flags, "rollback")) {
+        if (SpecParts.hasUpdateFlags(flags, "rollback")) {
             var base = spec.hasRollback() ? spec.getRollback() : SpecParts.defaultUpdate();
             spec.setRollback(SpecParts.update(flags, "rollback", base));
         }
@@ -100,7 +100,7 @@ final class SpecUpdate {
         TaskSpec.Builder task = current.toBuilder().setContainer(container(current.getContainer()));
         resources(task);
         placement(task);
-        if (SpecParts.saysRestart(flags)) {
+        if (SpecParts.hasRestartFlags(flags)) {
             task.setRestart(
                     SpecParts.restart(flags, task.hasRestart() ? task.getRestart() : SpecParts.defaultRestart()));
         }
@@ -191,7 +191,7 @@ final class SpecUpdate {
         if (flags.has("stop-grace-period")) {
             container.setStopGracePeriod(Durations.of(flags.duration("stop-grace-period")));
         }
-        if (SpecParts.saysHealth(flags)) {
+        if (SpecParts.hasHealthFlags(flags)) {
             container.setHealthcheck(SpecParts.health(flags, current.getHealthcheck()));
         }
         container.clearLabels().putAllLabels(labels(current.getLabelsMap(), "container-label"));

@@ -107,8 +107,9 @@ public record DockerTransfers(UserImages images, HostEvents events) {
         PulledImage pulled = images.pull(ref, platform, auth, progress);
         events.image("pull", ref.familiar(), ref.familiarName());
         messages.status("Digest: " + pulled.digest());
-        messages.status((pulled.news() ? "Status: Downloaded newer image for " : "Status: Image is up to date for ")
-                + ref.familiar());
+        messages.status(
+                (pulled.downloaded() ? "Status: Downloaded newer image for " : "Status: Image is up to date for ")
+                        + ref.familiar());
     }
 
     private static String shortId(String digest) {

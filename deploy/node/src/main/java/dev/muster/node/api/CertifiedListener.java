@@ -61,7 +61,7 @@ final class CertifiedListener implements AutoCloseable {
 
     /** Applies the cluster's current settings. */
     void follow(Cluster cluster) {
-        access.cutWhatIsRefused();
+        access.closeUnauthorized();
         certificate.follow(cluster);
     }
 

@@ -35,7 +35,7 @@ public final class DashboardSite implements AutoCloseable {
     private final DashboardSettings settings;
     private final LoginCodes codes;
     private final PlaceholderListener placeholder;
-    private final ManagerComponent pulse;
+    private final ManagerComponent component;
     private Optional<DashboardListener> site = Optional.empty();
     private volatile Optional<Supplier<SslContext>> lastCertificate = Optional.empty();
     private volatile String problem = "";
@@ -55,10 +55,10 @@ public final class DashboardSite implements AutoCloseable {
         this.codes =
                 new LoginCodes(host.sources().secureRandom(), host.sources().clock());
         this.placeholder = new PlaceholderListener(host, part, PORT);
-        this.pulse = new ManagerComponent("dashboard", host, part, new ManagerComponent.Life() {
+        this.component = new ManagerComponent("dashboard", host, part, new ManagerComponent.Lifecycle() {
             @Override
-            public void attend(ClusterStates states) {
-                DashboardSite.this.attend(states.current().cluster());
+            public void reconcile(ClusterStates states) {
+                DashboardSite.this.reconcile(states.current().cluster());
             }
 
             @Override
@@ -70,7 +70,7 @@ public final class DashboardSite implements AutoCloseable {
 
     public void start() {
         if (!isOff()) {
-            pulse.start();
+            component.start();
         }
     }
 
@@ -78,17 +78,17 @@ public final class DashboardSite implements AutoCloseable {
         return host.options().dashboard.address.equals(OFF);
     }
 
-    private void attend(Optional<Cluster> cluster) {
+    private void reconcile(Optional<Cluster> cluster) {
         try {
             Optional<DashboardStateFile> memory = DashboardStateFile.load(marker);
             if (cluster.isEmpty()) {
-                placeholder.attend(memory, lastCertificate);
+                placeholder.reconcile(memory, lastCertificate);
             } else if (cluster.get().getDashboard().getOpened()
                     || memory.filter(one -> one.isOf(cluster.get().getId())).isPresent()) {
                 placeholder.close();
                 DashboardListener open = follow();
                 problem = open.problem();
-                tellOthers(open, cluster.get());
+                announce(open, cluster.get());
             }
         } catch (TrustFailure | ManagerFailure | HttpFailure | UncheckedIOException e) {
             String why = "the dashboard is not served: " + e.getMessage();
@@ -100,7 +100,7 @@ public final class DashboardSite implements AutoCloseable {
     }
 
     /** Does the work that needs a majority of managers. Without a majority it is done later. */
-    private static void tellOthers(DashboardListener open, Cluster cluster) {
+    private static void announce(DashboardListener open, Cluster cluster) {
         if (open.manager().leaderless().isPresent()) {
             return;
         }
@@ -169,7 +169,7 @@ public final class DashboardSite implements AutoCloseable {
 
     @Override
     public void close() {
-        pulse.close();
+        component.close();
         shut();
     }
 }

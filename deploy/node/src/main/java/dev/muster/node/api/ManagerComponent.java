@@ -21,13 +21,13 @@ final class ManagerComponent implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** The component to keep running. One thread calls it. */
-    interface Life {
+    interface Lifecycle {
         /**
          * Brings the component up to date.
          *
          * @param states the cluster states of this node's manager; they have no cluster if the node is not a manager
          */
-        void attend(ClusterStates states);
+        void reconcile(ClusterStates states);
 
         /** Called when this node's manager has stopped or was replaced by a new one. */
         void end();
@@ -38,19 +38,20 @@ final class ManagerComponent implements AutoCloseable {
 
     private final LongSupplier nanoTime;
     private final Supplier<Optional<ClusterStates>> manager;
-    private final Life life;
+    private final Lifecycle lifecycle;
     private final Thread thread;
 
     /** Does nothing before {@link #start}. */
-    ManagerComponent(String name, Host host, ClusterPart part, Life life) {
-        this(name, host.sources().nanoTime(), () -> part.manager().map(ManagerNode::states), life);
+    ManagerComponent(String name, Host host, ClusterPart part, Lifecycle lifecycle) {
+        this(name, host.sources().nanoTime(), () -> part.manager().map(ManagerNode::states), lifecycle);
     }
 
     /** @param manager the states of this node's manager; empty while it is not a manager */
-    ManagerComponent(String name, LongSupplier nanoTime, Supplier<Optional<ClusterStates>> manager, Life life) {
+    ManagerComponent(
+            String name, LongSupplier nanoTime, Supplier<Optional<ClusterStates>> manager, Lifecycle lifecycle) {
         this.nanoTime = nanoTime;
         this.manager = manager;
-        this.life = life;
+        this.lifecycle = lifecycle;
         this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
     }
 
@@ -66,7 +67,7 @@ final class ManagerComponent implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            life.end();
+            lifecycle.end();
         }
     }
 
@@ -79,7 +80,7 @@ final class ManagerComponent implements AutoCloseable {
             boolean failing = false;
             while (source().equals(states)) {
                 try {
-                    life.attend(states);
+                    lifecycle.reconcile(states);
                     failing = false;
                 } catch (RuntimeException e) {
                     if (!failing) {
@@ -93,7 +94,7 @@ final class ManagerComponent implements AutoCloseable {
                 awaitChange(updates);
             }
         } finally {
-            life.end();
+            lifecycle.end();
         }
     }
 

@@ -42,7 +42,7 @@ final class PlaceholderListener implements AutoCloseable {
      * @param memory facts about the dashboard that was served here; empty if it never was
      * @param certificate the one that browsers have seen here; empty if this process has not presented one yet
      */
-    void attend(Optional<DashboardStateFile> memory, Optional<Supplier<SslContext>> certificate) {
+    void reconcile(Optional<DashboardStateFile> memory, Optional<Supplier<SslContext>> certificate) {
         Optional<PlaceholderPage.Reason> reason = reason(part.state(), part.isManager(), certificate.isPresent());
         Optional<HostPort> address = memory.flatMap(this::address);
         if (reason.isEmpty() || address.isEmpty()) {

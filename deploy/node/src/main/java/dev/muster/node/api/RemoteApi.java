@@ -43,9 +43,9 @@ public final class RemoteApi implements AutoCloseable {
         this.address = Optional.ofNullable(host.options().dockerAddress)
                 .map(given -> HostPort.parse(given, DOCKERS_PORT).resolve("--docker-addr " + given));
         this.ownAuthority = OwnAuthorityListener.of(host, part, metrics);
-        this.component = new ManagerComponent("remote-api", host, part, new ManagerComponent.Life() {
+        this.component = new ManagerComponent("remote-api", host, part, new ManagerComponent.Lifecycle() {
             @Override
-            public void attend(ClusterStates states) {
+            public void reconcile(ClusterStates states) {
                 attempt(states);
             }
 

@@ -53,9 +53,9 @@ public final class DashboardMetrics implements Handler {
     }
 
     private void requireToken(Exchange exchange) {
-        var said = exchange.header("Authorization").orElse("");
-        if (!said.startsWith(BEARER)
-                || !tokens.test(said.substring(BEARER.length()).strip())) {
+        var header = exchange.header("Authorization").orElse("");
+        if (!header.startsWith(BEARER)
+                || !tokens.test(header.substring(BEARER.length()).strip())) {
             exchange.responseHeader("WWW-Authenticate", "Bearer");
             throw new HttpFailure(401, "a token from `muster user token` is needed: Authorization: Bearer TOKEN");
         }

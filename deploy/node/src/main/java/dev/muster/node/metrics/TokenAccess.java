@@ -40,10 +40,10 @@ record TokenAccess(Path file) implements Access {
 
     @Override
     public void let(Route route, Exchange exchange, Handler handler) throws IOException {
-        var said = exchange.header("Authorization").orElse("");
-        if (!said.startsWith(BEARER)
+        var header = exchange.header("Authorization").orElse("");
+        if (!header.startsWith(BEARER)
                 || !MessageDigest.isEqual(
-                        said.substring(BEARER.length()).strip().getBytes(StandardCharsets.UTF_8), expected())) {
+                        header.substring(BEARER.length()).strip().getBytes(StandardCharsets.UTF_8), expected())) {
             exchange.responseHeader("WWW-Authenticate", "Bearer");
             throw new HttpFailure(401, "the token of --metrics-token-file is needed: Authorization: Bearer TOKEN");
         }

@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ManagerComponentTest {
-    private static final class FailsOnce implements ManagerComponent.Life {
+    private static final class FailsOnce implements ManagerComponent.Lifecycle {
         private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
         private boolean failed;
 
         @Override
-        public void attend(ClusterStates states) {
+        public void reconcile(ClusterStates states) {
             if (!failed) {
                 failed = true;
                 throw new IllegalStateException("a passing failure");
@@ -32,11 +32,11 @@ class ManagerComponentTest {
     @Test
     void aComponentWhoseUpdateFailsKeepsRunningAndIsUpdatedAgain() throws InterruptedException {
         var states = Optional.of(new ClusterStates());
-        var life = new FailsOnce();
-        try (var pulse = new ManagerComponent("dashboard", System::nanoTime, () -> states, life)) {
+        var lifecycle = new FailsOnce();
+        try (var pulse = new ManagerComponent("dashboard", System::nanoTime, () -> states, lifecycle)) {
             pulse.start();
 
-            assertThat(life.calls.poll(1, TimeUnit.MINUTES)).isEqualTo("up to date");
+            assertThat(lifecycle.calls.poll(1, TimeUnit.MINUTES)).isEqualTo("up to date");
         }
     }
 }

@@ -68,7 +68,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     }
 
     /** Ends the streams that would not be let through any more. */
-    void cutWhatIsRefused() {
+    void closeUnauthorized() {
         streams.forEach(this::cutIfRefused);
     }
 

@@ -31,7 +31,7 @@ public final class AccessWatch implements AutoCloseable {
             while (!Thread.currentThread().isInterrupted()) {
                 var update = updates.await(IDLE);
                 if (update.filter(one -> one.touched().touches(Kind.KIND_NODE)).isPresent()) {
-                    access.cutWhatIsRefused();
+                    access.closeUnauthorized();
                 }
             }
         } catch (InterruptedException e) {

@@ -115,7 +115,7 @@ public final class ManagerNode implements AutoCloseable {
                 () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(known::addressOfNode);
         var usages = new UsageStore(sources.nanoTime());
         var dispatcher = new DispatcherEndpoint(
-                sources.clock(), sources.nanoTime(), sources.random().split(), otherLeader, usages::hear);
+                sources.clock(), sources.nanoTime(), sources.random().split(), otherLeader, usages::report);
         var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
         var dataKeys = new RingKeys(keys, raft, sources.secureRandom());
         var tasks = new TaskWatch(context.meters());
@@ -131,7 +131,7 @@ public final class ManagerNode implements AutoCloseable {
         this.proposer = new ProposalGate(
                 new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
         this.lockWatch = new LockWatch(keys, states, context.identitySeal());
-        var legacy = new LegacyExecEndpoint(logs::tell, states, sources.nanoTime(), sources.secureRandom());
+        var legacy = new LegacyExecEndpoint(logs::announce, states, sources.nanoTime(), sources.secureRandom());
         var calls =
                 new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
         var nodes = new CallRouter(link::channel, calls);

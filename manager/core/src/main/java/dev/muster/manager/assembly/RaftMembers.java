@@ -113,7 +113,7 @@ record RaftMembers(RaftNode raft) implements RaftGroup, LogDisk {
     }
 
     @Override
-    public boolean plenty() {
-        return raft.disk().plenty();
+    public boolean hasFreeSpace() {
+        return raft.disk().hasFreeSpace();
     }
 }

@@ -126,7 +126,7 @@ final class Dispatcher implements AutoCloseable {
     /** Marks silent nodes as down until this is closed. */
     void runHeartbeats() {
         try {
-            markUnheard();
+            markUnknown();
             while (!isClosed()) {
                 passHeartbeats();
                 var _ = closed.await(presence.untilNextPass().toNanos(), TimeUnit.NANOSECONDS);
@@ -137,8 +137,8 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** At the start of a leadership: marks every node as not heard from. */
-    void markUnheard() {
-        presence.markUnheard(tables().state());
+    void markUnknown() {
+        presence.markUnknown(tables().state());
     }
 
     /** One pass over the nodes, without waiting for any. */

@@ -18,7 +18,7 @@ final class Heartbeats {
     /** The longest planned sleep between two checks. A longer one means that the process stood still. */
     static final Duration MAX_SLEEP = Duration.ofSeconds(1);
 
-    private final Map<String, Life> lives = new HashMap<>();
+    private final Map<String, Deadline> deadlines = new HashMap<>();
     private final LongSupplier nanoTime;
     private long sleepingSinceNanos;
 
@@ -28,14 +28,14 @@ final class Heartbeats {
      * @param nanosToLive the time that the node originally had until its deadline
      * @param registered false while the node has not registered under this leadership
      */
-    private record Life(long deadlineNanos, long nanosToLive, boolean registered) {
+    private record Deadline(long deadlineNanos, long nanosToLive, boolean registered) {
         /**
          * Extends the deadline, but never beyond the original time to live: the node may have sent a heartbeat since
          * this process resumed, or it may be dead.
          */
-        Life later(long nanos, long now) {
+        Deadline later(long nanos, long now) {
             long left = Math.min(deadlineNanos + nanos - now, nanosToLive);
-            return new Life(now + left, nanosToLive, registered);
+            return new Deadline(now + left, nanosToLive, registered);
         }
     }
 
@@ -53,8 +53,8 @@ final class Heartbeats {
     }
 
     /** Gives a silent node more time, unless it has been heard meanwhile. */
-    synchronized void expectUnlessHeard(String nodeId, Duration within) {
-        if (!lives.containsKey(nodeId)) {
+    synchronized void expectIfSilent(String nodeId, Duration within) {
+        if (!deadlines.containsKey(nodeId)) {
             expect(nodeId, within);
         }
     }
@@ -65,16 +65,16 @@ final class Heartbeats {
     }
 
     synchronized void forget(String nodeId) {
-        lives.remove(nodeId);
+        deadlines.remove(nodeId);
     }
 
     synchronized boolean alive(String nodeId) {
-        return lives.containsKey(nodeId);
+        return deadlines.containsKey(nodeId);
     }
 
     synchronized boolean registered(String nodeId) {
-        var life = lives.get(nodeId);
-        return life != null && life.registered();
+        var deadline = deadlines.get(nodeId);
+        return deadline != null && deadline.registered();
     }
 
     /** Removes and returns the nodes whose deadline has passed. */
@@ -84,9 +84,9 @@ final class Heartbeats {
         synchronized (this) {
             long pausedNanos = now - sleepingSinceNanos - MAX_SLEEP.toNanos();
             if (pausedNanos > 0) {
-                lives.replaceAll((_, life) -> life.later(pausedNanos, now));
+                deadlines.replaceAll((_, deadline) -> deadline.later(pausedNanos, now));
             }
-            lives.entrySet().removeIf(entry -> {
+            deadlines.entrySet().removeIf(entry -> {
                 boolean over = entry.getValue().deadlineNanos() - now <= 0;
                 if (over) {
                     silent.add(new Silent(entry.getKey(), entry.getValue().registered()));
@@ -107,8 +107,8 @@ final class Heartbeats {
     Optional<Duration> untilNextDeadline() {
         long now = nanoTime.getAsLong();
         synchronized (this) {
-            return lives.values().stream()
-                    .map(life -> Duration.ofNanos(Math.max(0, life.deadlineNanos() - now)))
+            return deadlines.values().stream()
+                    .map(deadline -> Duration.ofNanos(Math.max(0, deadline.deadlineNanos() - now)))
                     .min(Comparator.naturalOrder());
         }
     }
@@ -116,7 +116,7 @@ final class Heartbeats {
     private void put(String nodeId, Duration timeToLive, boolean registered) {
         long nanos = timeToLive.toNanos();
         synchronized (this) {
-            lives.put(nodeId, new Life(nanoTime.getAsLong() + nanos, nanos, registered));
+            deadlines.put(nodeId, new Deadline(nanoTime.getAsLong() + nanos, nanos, registered));
         }
     }
 }

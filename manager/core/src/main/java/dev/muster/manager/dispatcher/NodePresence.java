@@ -86,7 +86,7 @@ final class NodePresence {
     }
 
     /** Marks each node of the state as not heard from, unless it has registered. */
-    void markUnheard(ClusterState state) {
+    void markUnknown(ClusterState state) {
         var unheard = state.nodes().keySet().stream()
                 .filter(nodeId -> heartbeats.alive(nodeId) && !heartbeats.registered(nodeId))
                 .toList();
@@ -119,7 +119,7 @@ final class NodePresence {
         for (var node : heartbeats.takeSilent()) {
             var grace = reports.graceLeft(node.nodeId());
             if (grace.isPresent()) {
-                heartbeats.expectUnlessHeard(node.nodeId(), Collections.min(List.of(grace.get(), RESTART_CHECK)));
+                heartbeats.expectIfSilent(node.nodeId(), Collections.min(List.of(grace.get(), RESTART_CHECK)));
                 continue;
             }
             nodes.computeIfAbsent(message(node), _ -> new ArrayList<>()).add(node.nodeId());

@@ -89,7 +89,7 @@ public final class Gate implements Access {
     }
 
     /** Ends the running requests of callers who would now be refused. */
-    public void cutWhatIsRefused() {
+    public void closeUnauthorized() {
         for (var request : open) {
             try {
                 refusal(request.route(), callers.of(request.exchange()))

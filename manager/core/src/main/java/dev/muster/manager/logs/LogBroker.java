@@ -102,7 +102,7 @@ public final class LogBroker {
     }
 
     /** Sends a node the announcement of a legacy exec. False if the node is not connected. */
-    public boolean tell(String nodeId, SubscriptionMessage message) {
+    public boolean announce(String nodeId, SubscriptionMessage message) {
         var agent = agent(nodeId);
         agent.ifPresent(link -> link.send(message));
         return agent.isPresent();

@@ -74,12 +74,12 @@ public final class FullDiskHandover {
                 .filter(member -> state.node(member.nodeId())
                         .map(node -> node.getManagerStatus().getAddress())
                         .filter(address -> !address.isEmpty())
-                        .map(address -> hasPlenty(member.nodeId(), address))
+                        .map(address -> hasFreeSpace(member.nodeId(), address))
                         .orElse(false))
                 .findFirst();
     }
 
-    private boolean hasPlenty(String nodeId, String address) {
+    private boolean hasFreeSpace(String nodeId, String address) {
         try {
             return EpochCall.ask(address, tls.client(nodeId), loops).getPlentyOfRoom();
         } catch (StatusRuntimeException e) {

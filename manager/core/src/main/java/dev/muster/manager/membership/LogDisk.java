@@ -6,5 +6,5 @@ public interface LogDisk {
     String refusal();
 
     /** Whether there is room for changes, and will be for a while. */
-    boolean plenty();
+    boolean hasFreeSpace();
 }

@@ -98,7 +98,7 @@ public final class MembershipEndpoint extends MembershipGrpc.MembershipImplBase 
         responses.onNext(EpochResponse.newBuilder()
                 .setEpoch(writer.current().epoch())
                 .setFeatureLevel(featureLevel)
-                .setPlentyOfRoom(disk.plenty())
+                .setPlentyOfRoom(disk.hasFreeSpace())
                 .build());
         responses.onCompleted();
     }

@@ -67,7 +67,7 @@ public final class DiskSpace {
     /**
      * Whether a leader accepts changes, and will for a while: the free space is at least a third more than the reserve.
      */
-    public boolean plenty() {
+    public boolean hasFreeSpace() {
         return freeBytes() >= RESERVE_BYTES / 3 * 4;
     }
 

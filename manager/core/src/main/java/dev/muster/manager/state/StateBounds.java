@@ -131,7 +131,7 @@ public final class StateBounds {
     }
 
     /** Whether as much room is left as the state takes. The state may then keep optional data. */
-    public static boolean isRoomy(ClusterState state) {
+    public static boolean hasHeadroom(ClusterState state) {
         return room(state) >= state.heapBytes();
     }
 

@@ -33,7 +33,7 @@ final class NodeRecord {
     private final Map<Long, TaskRecord> tasks = new HashMap<>();
     private int taskStep = -1;
     private NodeUsage latest = NodeUsage.getDefaultInstance();
-    private int heardSecond;
+    private int reportedSecond;
     private int freshUntil;
 
     NodeRecord() {
@@ -46,8 +46,8 @@ final class NodeRecord {
      * @param freshUntil the time at which the node has missed so many heartbeats that its usage is out of date
      * @param change the differences, or the whole report
      */
-    synchronized void hear(int second, int freshUntil, NodeUsage change, boolean whole) {
-        this.heardSecond = second;
+    synchronized void report(int second, int freshUntil, NodeUsage change, boolean whole) {
+        this.reportedSecond = second;
         this.freshUntil = freshUntil;
         if (whole) {
             latest = isValid(change) ? change : NodeUsage.getDefaultInstance();
@@ -125,8 +125,8 @@ final class NodeRecord {
         return Optional.of(latest).filter(usage -> second <= freshUntil && usage.getMemoryKib() > 0);
     }
 
-    synchronized boolean heardSince(int second) {
-        return heardSecond >= second;
+    synchronized boolean reportedSince(int second) {
+        return reportedSecond >= second;
     }
 
     /** Oldest first, without steps in which nothing was heard. */

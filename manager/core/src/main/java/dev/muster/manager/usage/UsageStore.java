@@ -32,15 +32,15 @@ public final class UsageStore {
      *
      * @param period the time until its next heartbeat
      */
-    public void hear(String nodeId, HeartbeatRequest heartbeat, Duration period) {
+    public void report(String nodeId, HeartbeatRequest heartbeat, Duration period) {
         int now = second();
         int last = cleared.get();
         if (now - last >= CLEARING_SECONDS && cleared.compareAndSet(last, now)) {
-            nodes.values().removeIf(node -> !node.heardSince(now - KEPT_SECONDS));
+            nodes.values().removeIf(node -> !node.reportedSince(now - KEPT_SECONDS));
         }
         int freshUntil = now + 1 + (int) period.multipliedBy(MISSED_HEARTBEATS).toSeconds();
         nodes.computeIfAbsent(nodeId, _ -> new NodeRecord())
-                .hear(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
+                .report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
     }
 
     /** The latest usage of every node that is reporting. */

@@ -47,7 +47,7 @@ class AnnouncedRestartTest {
         after(20);
         leader.close();
         leader = fixture.dispatcher(fixture.cluster.log);
-        leader.markUnheard();
+        leader.markUnknown();
 
         assertThat(after(GRACE_SECONDS - 21).getState()).isEqualTo(NodeState.NODE_DISCONNECTED);
         assertThat(after(1).getState()).isEqualTo(NodeState.NODE_DOWN);

@@ -62,8 +62,8 @@ public final class DispatcherDriver implements AutoCloseable {
     }
 
     /** Blocks. */
-    public void markUnheard() {
-        dispatcher.markUnheard();
+    public void markUnknown() {
+        dispatcher.markUnknown();
     }
 
     /** Blocks. */

@@ -244,7 +244,7 @@ class DispatcherTest {
         var next = fixture.dispatcher(cluster.log);
         next.register(
                 "node1", "192.168.0.1", DispatcherFixture.request("node1"), LatestOnlyStream.to(new FakeStream<>()));
-        next.markUnheard();
+        next.markUnknown();
 
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);
         assertThat(status("node2").getState()).isEqualTo(NodeState.NODE_UNKNOWN);
@@ -287,7 +287,7 @@ class DispatcherTest {
             }
         }));
 
-        next.get().markUnheard();
+        next.get().markUnknown();
 
         assertThat(status("node1").getState()).isEqualTo(NodeState.NODE_READY);
         assertThat(status("node2").getState()).isEqualTo(NodeState.NODE_UNKNOWN);

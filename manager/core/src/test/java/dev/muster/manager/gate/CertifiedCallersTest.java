@@ -219,12 +219,12 @@ class CertifiedCallersTest {
             var request = HttpRequest.newBuilder(address.resolve("/events")).build();
             var answer = http.send(request, BodyHandlers.ofInputStream());
             assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
-            access.cutWhatIsRefused();
+            access.closeUnauthorized();
             assertThat(answer.body().readNBytes(3)).isEqualTo("one".getBytes(UTF_8));
             assertThat(gone.getCount()).isEqualTo(1);
 
             cluster.updateAndGet(before -> before.toBuilder().clearApiClients().build());
-            access.cutWhatIsRefused();
+            access.closeUnauthorized();
 
             assertThatThrownBy(() -> answer.body().read()).isInstanceOf(IOException.class);
             assertThat(gone.await(10, TimeUnit.SECONDS)).isTrue();

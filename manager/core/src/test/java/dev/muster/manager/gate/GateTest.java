@@ -17,12 +17,12 @@ class GateTest {
         var gate = new Gate(_ -> new HttpCaller("ann", role.get(), "192.0.2.1"));
         var exchange = new AskedExchange();
         gate.let(Route.of(ControlCalls.listServices()), exchange, _ -> {
-            gate.cutWhatIsRefused();
+            gate.closeUnauthorized();
             assertThat(exchange.aborted()).isFalse();
         });
         gate.let(Route.of(ControlCalls.createService()), exchange, _ -> {
             role.set(UserRole.VIEWER);
-            gate.cutWhatIsRefused();
+            gate.closeUnauthorized();
         });
         assertThat(exchange.aborted()).isTrue();
     }

@@ -32,8 +32,8 @@ class UsageStoreTest {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
     }
 
-    private void hear(String node, NodeUsage.Builder usage, boolean whole) {
-        store.hear(
+    private void report(String node, NodeUsage.Builder usage, boolean whole) {
+        store.report(
                 node,
                 HeartbeatRequest.newBuilder()
                         .setUsage(usage)
@@ -43,7 +43,7 @@ class UsageStoreTest {
     }
 
     private void hearNothingNew(String node) {
-        store.hear(node, HeartbeatRequest.getDefaultInstance(), PERIOD);
+        store.report(node, HeartbeatRequest.getDefaultInstance(), PERIOD);
     }
 
     private static NodeUsage.Builder usage(int cpu, long memoryMib) {
@@ -87,8 +87,8 @@ class UsageStoreTest {
 
     @Test
     void changesAreAddedToWhatIsKnown() {
-        hear("node1", with(with(with(usage(50, 900), "a", 10, 100), "b", 20, 200), "c", 30, 300), true);
-        hear("node1", with(with(usage(60, 900), "b", 25, 200), "c", 0, 0), false);
+        report("node1", with(with(with(usage(50, 900), "a", 10, 100), "b", 20, 200), "c", 30, 300), true);
+        report("node1", with(with(usage(60, 900), "b", 25, 200), "c", 0, 0), false);
 
         var view = cluster().latest();
         assertThat(view.node("node1").orElseThrow().getCpuPercent()).isEqualTo(60);
@@ -96,7 +96,7 @@ class UsageStoreTest {
         assertThat(view.task(task("b"))).contains(new TaskUsage(25, 200 * 1024));
         assertThat(view.task(task("c"))).as("has ended").isEmpty();
 
-        hear("node1", usage(1, 100), true);
+        report("node1", usage(1, 100), true);
         assertThat(UsageView.of(store.latest()).task(task("a")))
                 .as("a new session")
                 .isEmpty();
@@ -104,7 +104,7 @@ class UsageStoreTest {
 
     @Test
     void nodesThatAreSilentUseNothingAnybodyKnows() {
-        hear("node1", usage(50, 900), true);
+        report("node1", usage(50, 900), true);
         pass(15);
         assertThat(store.latest().getNodesMap()).containsKey("node1");
         pass(2);
@@ -115,10 +115,10 @@ class UsageStoreTest {
 
     @Test
     void historyHasFifteenMinutesWithoutTheTimeOfSilence() {
-        hear("node1", usage(1, 100), true);
+        report("node1", usage(1, 100), true);
         for (int i = 0; i < 200; i++) {
             pass(5);
-            hear("node1", usage(i + 2, 100), false);
+            report("node1", usage(i + 2, 100), false);
         }
         pass(60);
         hearNothingNew("node1");
@@ -133,11 +133,11 @@ class UsageStoreTest {
 
     @Test
     void keepsATasksUsageForAWhileAfterItsEnd() {
-        hear("node1", with(with(usage(1, 100), "a", 10, 100), "b", 20, 200), true);
+        report("node1", with(with(usage(1, 100), "a", 10, 100), "b", 20, 200), true);
         pass(30);
-        hear("node1", with(usage(1, 100), "a", 11, 110), true);
+        report("node1", with(usage(1, 100), "a", 11, 110), true);
         pass(90);
-        hear("node1", with(usage(1, 100), "a", 12, 120), true);
+        report("node1", with(usage(1, 100), "a", 12, 120), true);
 
         var history = cluster().history(List.of(task("a"), task("b"), task("c")));
         assertThat(history.get("a"))
@@ -158,19 +158,19 @@ class UsageStoreTest {
 
     @Test
     void nodesThatAreGoneAreForgotten() {
-        hear("node1", usage(1, 100), true);
+        report("node1", usage(1, 100), true);
         pass(15 * 60 + 1);
-        hear("node2", usage(1, 100), true);
+        report("node2", usage(1, 100), true);
         assertThat(store.history("node1").getPointsList()).isEmpty();
         assertThat(store.size()).isEqualTo(1);
     }
 
     @Test
     void listsThatDoNotFitEachOtherAreLeftOut() {
-        hear("node1", with(usage(1, 100), "a", 1, 1), true);
-        hear("node1", usage(2, 100).addTasks(Ids.number("a")), false);
+        report("node1", with(usage(1, 100), "a", 1, 1), true);
+        report("node1", usage(2, 100).addTasks(Ids.number("a")), false);
         assertThat(UsageView.of(store.latest()).task(task("a"))).contains(new TaskUsage(1, 1024));
-        hear("node1", usage(3, 100).addTasks(Ids.number("a")), true);
+        report("node1", usage(3, 100).addTasks(Ids.number("a")), true);
         assertThat(store.latest().getNodesMap()).isEmpty();
     }
 

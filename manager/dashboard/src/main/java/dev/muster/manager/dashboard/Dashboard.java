@@ -160,7 +160,7 @@ public final class Dashboard implements Handler {
 
     /** Ends the log streams and shells of users who were signed out or whose role has changed. */
     public void endWhatIsRefused() {
-        gate.cutWhatIsRefused();
+        gate.closeUnauthorized();
     }
 
     /** Tells the other managers about logouts that could not be sent immediately. Blocks while they do not answer. */

@@ -28,7 +28,7 @@ final class KeptRevisions {
     static List<ServiceRevision> surplus(ClusterState state, Service service) {
         return state.revisions(service.getId()).values().stream()
                 .sorted(Comparator.comparingLong(ServiceRevision::getRevision).reversed())
-                .skip(StateBounds.isRoomy(state) ? HISTORY : 0)
+                .skip(StateBounds.hasHeadroom(state) ? HISTORY : 0)
                 .filter(revision -> !inUse(state, service, revision))
                 .toList();
     }
@@ -36,7 +36,7 @@ final class KeptRevisions {
     /** Whether untouched services may have surplus revisions, because memory has become short. */
     static boolean surplusAnywhere(ClusterState state) {
         // A service has one revision in use, and a second one after its first update.
-        return !StateBounds.isRoomy(state)
+        return !StateBounds.hasHeadroom(state)
                 && state.revisions().size() > 2 * state.services().size();
     }
 }

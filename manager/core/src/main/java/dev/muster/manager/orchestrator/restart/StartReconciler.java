@@ -116,13 +116,14 @@ public final class StartReconciler implements ControlLoop {
         var created = Timestamps.instant(task.getMeta().getCreatedAt());
         return Stream.concat(state.task(task.getReplaces()).stream(), leaving(state, service, task))
                 .filter(other -> !hasStopped(state, other))
-                .map(other ->
-                        toldToStop(other, created).plus(grace(state, other)).plus(STOP_MARGIN))
+                .map(other -> stopRequestedAt(other, created)
+                        .plus(grace(state, other))
+                        .plus(STOP_MARGIN))
                 .reduce(delayed, StartReconciler::later);
     }
 
     /** A task that waited for its successor was told to stop long after the successor's creation, by its last change. */
-    private static Instant toldToStop(Task task, Instant successorCreated) {
+    private static Instant stopRequestedAt(Task task, Instant successorCreated) {
         return task.hasStopsFirstSince()
                 ? later(successorCreated, Timestamps.instant(task.getMeta().getUpdatedAt()))
                 : successorCreated;

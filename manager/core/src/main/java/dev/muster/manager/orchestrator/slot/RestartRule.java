@@ -18,7 +18,7 @@ import java.util.ArrayList;
  */
 public final class RestartRule {
     /** A task that lasts this long ends a row of restarts. */
-    public static final Duration LASTING = Duration.ofMinutes(1);
+    public static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     /** Swarm's delay before a restart. */
     private static final Duration DEFAULT_DELAY = Duration.ofSeconds(5);
@@ -79,7 +79,7 @@ public final class RestartRule {
     /** The history of a task that replaces one of the same revision that ended. */
     public static RestartHistory next(RestartPolicy policy, Task ended, Instant now) {
         var history = ended.getRestarts();
-        boolean inARow = history.hasSince() && lifetime(ended).compareTo(LASTING) < 0;
+        boolean inARow = history.hasSince() && lifetime(ended).compareTo(STABLE_AFTER) < 0;
         var next = RestartHistory.newBuilder()
                 .setTotal(history.getTotal() + 1)
                 .setInARow(inARow ? history.getInARow() + 1 : 1)

@@ -106,7 +106,7 @@ final class SimulatedTerm {
     }
 
     private void watchHeartbeats() {
-        dispatcher.markUnheard();
+        dispatcher.markUnknown();
         while (!closed) {
             dispatcher.passHeartbeats();
             host.fibers().promise(HEARTBEAT_WAIT, true).await();

@@ -97,7 +97,7 @@ final class SteppedTerm {
     void comeBack(ClusterState before) {
         var tables = play(() -> before.networks().keySet().stream()
                 .collect(Collectors.toMap(id -> id, id -> DispatcherDriver.known(before, id))));
-        dispatcher.markUnheard();
+        dispatcher.markUnknown();
         int back = 0;
         for (var node : state().nodes().values()) {
             var known = play(() -> node.getAttachmentsList().stream()

@@ -95,7 +95,7 @@ final class UsageCost {
     private static void hear(UsageStore book, List<byte[]> heartbeats) {
         try {
             for (int node = 0; node < heartbeats.size(); node++) {
-                book.hear("node" + node, HeartbeatRequest.parseFrom(heartbeats.get(node)), PERIOD);
+                book.report("node" + node, HeartbeatRequest.parseFrom(heartbeats.get(node)), PERIOD);
             }
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException(e);

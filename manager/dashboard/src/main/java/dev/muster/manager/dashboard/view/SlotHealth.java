@@ -102,7 +102,7 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
         var restarts = task.getRestarts();
         Duration usual = Duration.between(Timestamps.instant(restarts.getSince()), created(task))
                 .dividedBy(restarts.getInARow() - 1);
-        Duration needed = usual.compareTo(RestartRule.LASTING) < 0 ? usual : RestartRule.LASTING;
+        Duration needed = usual.compareTo(RestartRule.STABLE_AFTER) < 0 ? usual : RestartRule.STABLE_AFTER;
         return RestartRule.ended(task).plus(needed).plus(MARGIN);
     }
 
@@ -125,7 +125,7 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
 
     private boolean isInARow() {
         return task.getRestarts().hasSince()
-                && (TaskStates.active(task) || RestartRule.lifetime(task).compareTo(RestartRule.LASTING) < 0);
+                && (TaskStates.active(task) || RestartRule.lifetime(task).compareTo(RestartRule.STABLE_AFTER) < 0);
     }
 
     /** Why a failing or restarting slot has no task that lasts. */
