@@ -104,14 +104,16 @@ class ExecIT {
     void aCommandHasAClearEndWhenTheLeaderGoes() {
         int leader = swarm.leader(1);
         int asked = leader == 1 ? 2 : 1;
-        try (var command = cluster.typeInBackground(asked, "muster exec box sleep 65433; echo ended with $?")) {
-            Eventually.within(SOON, () -> assertThat(sleeping("65433")).hasSize(1));
+        String exec = " exec box.1 sleep 65433; echo ended with $?";
+        try (var ours = cluster.typeInBackground(asked, "muster" + exec);
+                var stock = cluster.typeInBackground(asked, "docker" + exec)) {
+            Eventually.within(SOON, () -> assertThat(sleeping("65433")).hasSize(2));
             cluster.host("kill", leader);
             Eventually.within(
                     SOON,
-                    () -> assertThat(command.out())
-                            .contains("the connection to the command broke")
-                            .contains("ended with 1"));
+                    () -> assertThat(List.of(ours.out(), stock.out()))
+                            .allSatisfy(out ->
+                                    assertThat(out).contains("the connection to the command broke", "ended with 1")));
         }
         Eventually.within(SOON, () -> assertThat(sleeping("65433")).isEmpty());
         Eventually.within(

@@ -108,13 +108,21 @@ final class ExecSession {
 
     private void awaitEnd(Conversation<ExecInput, ExecOutput> command) {
         try (command) {
-            for (var next = command.next(); next.isPresent() && runs(); next = command.next()) {
-                track(next.get());
+            while (runs()) {
+                track(next(command));
             }
+        }
+    }
+
+    /** A command whose connection breaks ends as failed: Docker's clients take a missing exit code for 0. */
+    private static ExecOutput next(Conversation<ExecInput, ExecOutput> command) {
+        try {
+            return command.next().orElseThrow(() -> new IOException("its node has sent no exit code"));
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the end of command {0} was not reported: {1}", id, e.getMessage());
-        } finally {
-            running = Optional.empty();
+            var end = ExecEnd.newBuilder()
+                    .setExitCode(1)
+                    .setError("the connection to the command broke: " + e.getMessage());
+            return ExecOutput.newBuilder().setEnd(end).build();
         }
     }
 
@@ -136,12 +144,10 @@ final class ExecSession {
                 var client = request.exchange().hijack(StreamFrames.contentType(request, raw))) {
             Thread.ofVirtual().name("exec-client").start(() -> forwardInput(client, command));
             var frames = new StreamFrames(client.output(), raw);
-            for (var next = command.next(); next.isPresent(); next = command.next()) {
-                writeIfAttached(next.get(), frames);
-                track(next.get());
-                if (next.get().hasEnd()) {
-                    break;
-                }
+            while (exitCode.isEmpty()) {
+                var next = next(command);
+                writeIfAttached(next, frames);
+                track(next);
             }
             if (!detached) {
                 client.output().flush();
