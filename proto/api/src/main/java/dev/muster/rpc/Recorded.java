@@ -20,6 +20,6 @@ public enum Recorded {
     VALUES,
     /** That the caller got the values of a container's variables. */
     CONTAINER_VALUES,
-    /** As {@link #FAILURE}, and the route itself records the call, with the task of its container. */
+    /** That the call has failed. The route itself records the request, with the task of its container. */
     CONTAINER_ACTION
 }

@@ -25,6 +25,9 @@ import dev.muster.manager.gate.CallAudit;
 import dev.muster.manager.gate.ControlRoutes;
 import dev.muster.manager.gate.Gate;
 import dev.muster.rpc.Call;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,6 +116,17 @@ class CallAuditTest {
                         "ShowUnlockKey||on elm|done",
                         "ShowUnlockKey||on elm|done",
                         "ShowJoinTokens|||done");
+    }
+
+    @Test
+    void recordsAnActionOnAContainerThatIsNotSupported() throws IOException {
+        var rule = Rule.of(UserRole.OPERATOR, "RemoveContainer", ObjectType.CONTAINER);
+        router.add("DELETE", "/containers/{id}", rule.recording(Recorded.CONTAINER_ACTION), _ -> {
+            throw new HttpFailure(501, "it belongs to a service");
+        });
+        ask("DELETE", "/containers/web.1");
+
+        assertThat(entries()).containsExactly("RemoveContainer|container web.1||failed: invalid or not possible");
     }
 
     @Test

@@ -91,9 +91,14 @@ public final class CallAudit {
         var role = request.exchange().caller().role();
         switch (recorded) {
             case NOTHING -> {}
-            case FAILURE, REQUEST, CONTAINER_ACTION -> {
+            case CONTAINER_ACTION -> {
+                if (status >= 400) {
+                    failed(request, status);
+                }
+            }
+            case FAILURE, REQUEST -> {
                 // After an error of the server it is not known whether a change was made. If so, it has its own entry.
-                if (status >= 400 && status < 500) {
+                if ((status >= 400 && status < 500) || status == 501) {
                     failed(request, status);
                 }
             }
@@ -142,7 +147,7 @@ public final class CallAudit {
         String result = switch (status) {
             case 403 ->
                 "refused for the role " + request.exchange().caller().role().word();
-            case 400 -> "failed: invalid or not possible";
+            case 400, 501 -> "failed: invalid or not possible";
             case 404 -> "failed: not found";
             case 409 -> "failed: conflict";
             default -> "failed";

@@ -53,7 +53,7 @@ public final class ContainerCalls {
     }
 
     /**
-     * Records an action on a container in the audit log, before the action runs.
+     * Records an action on a container in the audit log, before the action runs. If it then fails, the gate records that.
      *
      * @param action such as {@code StopContainer}
      * @throws ControlFailure if it cannot be recorded
@@ -67,6 +67,7 @@ public final class ContainerCalls {
                 .setAction(action)
                 .addSubjects(RecordedExec.subject(task))
                 .setDetail(detail)
+                .setResult("requested")
                 .build();
     }
 }

@@ -58,6 +58,7 @@ final class RecordedExec {
     static AuditSubject subject(Task task) {
         return AuditSubject.newBuilder()
                 .setKind(Kind.KIND_TASK)
+                .setType(task.getServiceId().isEmpty() ? "container" : "")
                 .setId(task.getId())
                 .setName(
                         task.getServiceId().isEmpty()

@@ -118,6 +118,7 @@ class ContainerCallsTest {
                         .getEntriesList())
                 .anySatisfy(entry -> {
                     assertThat(entry.getAction()).isEqualTo("StopContainer");
+                    assertThat(entry.getResult()).isEqualTo("requested");
                     assertThat(entry.getActor()).isEqualTo(ann);
                     assertThat(entry.getSubjects(0).getName()).isEqualTo("web.1");
                 });
