@@ -1,5 +1,7 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.Task;
+
 /** A user's request for a container cannot be carried out. The message is for the user. */
 public final class ContainerFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -39,5 +41,17 @@ public final class ContainerFailure extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /**
+     * Refuses an operation that a service's container does not support.
+     *
+     * @param instead the equivalent command for a service
+     */
+    public static ContainerFailure ofService(Task task, String instead) {
+        return new ContainerFailure(
+                Kind.UNSUPPORTED,
+                "not supported: this container belongs to service " + task.getServiceName() + ": use '" + instead
+                        + "'");
     }
 }

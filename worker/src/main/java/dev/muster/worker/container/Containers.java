@@ -79,18 +79,10 @@ public final class Containers {
         return container.standalone().map(own -> standalone(own.getKey()).orElseThrow(() -> none(container.id())));
     }
 
-    /**
-     * Finds a stand-alone container, for an operation that a service's container does not support.
-     *
-     * @param instead the equivalent command for a service
-     */
+    /** Finds a stand-alone container. For a service's container, fails as {@link ContainerFailure#ofService}. */
     public Standalone own(String reference, String instead) {
         var found = get(reference);
-        return standalone(found)
-                .orElseThrow(() -> new ContainerFailure(
-                        Kind.UNSUPPORTED,
-                        "not supported: this container is as service "
-                                + found.task().getServiceName() + " says: use '" + instead + "'"));
+        return standalone(found).orElseThrow(() -> ContainerFailure.ofService(found.task(), instead));
     }
 
     public Standalones standalones() {

@@ -80,6 +80,7 @@ public final class DockerContainers {
         new DockerStandalones(
                         containers,
                         manager,
+                        this::locate,
                         (id, action) -> audit(containers.get(id).task(), action, ""))
                 .addTo(router);
         Unsupported.addTo(router);

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,10 +40,14 @@ import java.util.stream.Stream;
  * Requests that create, change, connect and prune stand-alone containers of this node.
  *
  * @param manager this node's manager; empty while the node is not a manager
+ * @param locate finds a container of any node
  * @param record audits an action on the container with the given id or name
  */
 record DockerStandalones(
-        Containers containers, Supplier<Optional<Control>> manager, BiConsumer<String, String> record) {
+        Containers containers,
+        Supplier<Optional<Control>> manager,
+        Function<String, ContainerLocation> locate,
+        BiConsumer<String, String> record) {
 
     void addTo(Router router) {
         var routes = new DockerRouter(router, ContainerApi::status);
@@ -97,6 +102,10 @@ record DockerStandalones(
     }
 
     private StandaloneChanges changes(String container, String instead, String action) {
+        var task = locate.apply(container).task();
+        if (!task.getServiceId().isEmpty()) {
+            throw ContainerFailure.ofService(task, instead);
+        }
         var own = containers.own(container, instead);
         record.accept(container, action);
         return new StandaloneChanges(own);
