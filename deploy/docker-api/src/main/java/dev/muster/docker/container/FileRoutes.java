@@ -19,10 +19,13 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
@@ -128,7 +131,11 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         } catch (MountFailure e) {
             throw new ContainerFailure(Kind.INVALID, String.valueOf(e.getMessage()));
         } catch (FileSystemException e) {
-            var reason = String.valueOf(e.getReason());
+            var reason = switch (e) {
+                case NoSuchFileException _ -> "no file can be created there";
+                case AccessDeniedException _ -> "permission denied";
+                default -> Objects.requireNonNullElse(e.getReason(), "another file is in the way");
+            };
             throw new ContainerFailure(
                     reason.contains("Read-only") ? Kind.FORBIDDEN : Kind.INVALID,
                     "cannot write into " + path + " of container " + container.id() + ": " + reason);
