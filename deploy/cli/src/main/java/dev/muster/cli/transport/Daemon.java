@@ -85,7 +85,7 @@ public final class Daemon implements AutoCloseable {
 
     /** The Docker-compatible routes with streamed bodies. */
     public DockerStreams streams() {
-        return new DockerStreams(() -> connections.open(address()), Daemon::refusal, this::unreachable);
+        return new DockerStreams(() -> connections.open(address()), Daemon::refusal, this::broken);
     }
 
     private byte[] exchange(String method, String path, String contentType, byte[] body) {
@@ -214,6 +214,13 @@ public final class Daemon implements AutoCloseable {
 
     private UnreachableFailure unreachable(IOException failure) {
         return new UnreachableFailure("No answer from the Muster daemon at " + address() + ": " + failure.getMessage());
+    }
+
+    /** The daemon also breaks a stream when it loses the node that it relays to. */
+    private UnreachableFailure broken(IOException failure) {
+        return new UnreachableFailure(
+                "The connection to the Muster daemon at " + address() + " broke: " + failure.getMessage()
+                        + ". That daemon may have stopped or, for a container of another node, that node or the leader");
     }
 
     @Override
