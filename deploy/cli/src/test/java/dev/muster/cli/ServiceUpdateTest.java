@@ -187,6 +187,9 @@ class ServiceUpdateTest {
         assertThat(daemon.run("service update -d --publish-rm 8085 web").err())
                 .isEqualTo("warning: --publish-rm 8085 removes nothing: port 8085 is published for the container's port"
                         + " 80, so use --publish-rm 80\n");
+        assertThat(daemon.run("service update -d --publish-rm 79-82 web").err()).isEmpty();
+        assertThat(daemon.run("service update -d --publish-rm 90-92 web").err())
+                .isEqualTo("warning: --publish-rm 90-92 removes nothing: the service publishes no such port\n");
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.value.PublishOption;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,16 +62,9 @@ final class PortUpdate {
             boolean withPublished = asked.getFirst().getPublishedPort() != 0;
             boolean withMode = text.contains("mode=");
             Function<PortConfig, Key> key = port -> Key.of(port, withPublished, withMode);
-            Set<Key> present = ports.stream().map(key).collect(Collectors.toSet());
             Set<Key> removed = asked.stream().map(key).collect(Collectors.toSet());
-            ports.removeIf(port -> removed.contains(key.apply(port)));
-            Map<Integer, PortConfig> byPublished = new HashMap<>();
-            ports.forEach(port -> byPublished.putIfAbsent(port.getPublishedPort(), port));
-            for (PortConfig port : asked) {
-                if (!present.contains(key.apply(port))) {
-                    warnings.accept("warning: --publish-rm " + text + " removes nothing"
-                            + hint(byPublished.get(port.getTargetPort())));
-                }
+            if (!ports.removeIf(port -> removed.contains(key.apply(port)))) {
+                warnings.accept("warning: --publish-rm " + text + " removes nothing" + hint(ports, asked));
             }
         }
         return ports;
@@ -82,10 +74,13 @@ final class PortUpdate {
      * A hint for a port that was not found. Ports are removed by their container port, but users often give the
      * published port.
      */
-    private static String hint(@Nullable PortConfig published) {
-        return published == null
-                ? ": the service publishes no such port"
-                : ": port " + published.getPublishedPort() + " is published for the container's port "
-                        + published.getTargetPort() + ", so use --publish-rm " + published.getTargetPort();
+    private static String hint(List<PortConfig> ports, List<PortConfig> asked) {
+        Set<Integer> numbers = asked.stream().map(PortConfig::getTargetPort).collect(Collectors.toSet());
+        return ports.stream()
+                .filter(port -> numbers.contains(port.getPublishedPort()))
+                .findFirst()
+                .map(port -> ": port " + port.getPublishedPort() + " is published for the container's port "
+                        + port.getTargetPort() + ", so use --publish-rm " + port.getTargetPort())
+                .orElse(": the service publishes no such port");
     }
 }
