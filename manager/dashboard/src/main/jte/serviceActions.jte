@@ -25,5 +25,8 @@
 <a class="btn" href="/logs?service=${view.health().name()}">Logs</a>
 <button id="open-remove" data-dialog="remove" disabled="${!mayChange}">Remove…</button>
 @if(!mayChange)
-  <span class="muted">${may ? "changing and removing need the role operator" : "needs the role operator"}</span>
+  <span class="muted">
+    @if(!may)these need the role responder;@endif
+    changing and removing need the role operator
+  </span>
 @endif

@@ -88,7 +88,7 @@
             <button data-dialog="remove-marked" data-marked disabled>Remove marked…</button>
           @endif
           @if(!may)
-            <span class="muted">needs the role operator</span>
+            <span class="muted">restarting needs the role responder, removing the role operator</span>
           @endif
         </div>
       @endif

@@ -103,6 +103,7 @@ public record Definition(
                 .add("addresses", Words.join(addresses, ip -> NetworkUse.bare(ip.getAddress())))
                 .add("mounts", Words.join(container.getMountsList(), one -> one.getSource() + " at " + one.getTarget()))
                 .add("secrets", Words.join(container.getSecretsList(), secret -> secret.getSecretName()))
+                .add("configs", Words.join(container.getConfigsList(), config -> config.getConfigName()))
                 .add("placement", String.join(", ", task.getPlacement().getConstraintsList()))
                 .list();
     }
