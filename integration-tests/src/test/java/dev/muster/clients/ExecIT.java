@@ -118,6 +118,9 @@ class ExecIT {
         Eventually.within(SOON, () -> assertThat(sleeping("65433")).isEmpty());
         Eventually.within(
                 SOON,
+                () -> assertThat(type(asked, "muster audit --last 2").ok()).containsPattern("(?s)ExecEnd.*ExecEnd"));
+        Eventually.within(
+                SOON,
                 () -> assertThat(type(asked, "muster exec box.1 hostname").ok()).isEqualTo("box-1"));
         cluster.host("start", leader);
         swarm.awaitReachable(SOON, leader, asked);

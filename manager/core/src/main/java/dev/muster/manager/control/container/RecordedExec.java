@@ -17,8 +17,10 @@ import dev.muster.manager.state.NodeName;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.Conversation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +28,8 @@ import java.util.function.Supplier;
  */
 final class RecordedExec {
     private static final System.Logger LOG = System.getLogger(Execs.class.getName());
+    private static final int END_ATTEMPTS = 5;
+    private static final Duration END_PAUSE = Duration.ofSeconds(2);
 
     private final Transactions transactions;
     private final Actor actor;
@@ -92,13 +96,25 @@ final class RecordedExec {
             Thread.ofVirtual()
                     .name("exec-record")
                     .start(() -> CurrentActor.as(actor, () -> {
-                        try {
-                            note("ExecEnd", "", how);
-                        } catch (ControlFailure e) {
-                            LOG.log(System.Logger.Level.WARNING, "the end of a command is not recorded: {0}", e.text());
-                        }
+                        noteEnd(how);
                         return over;
                     }));
+        }
+    }
+
+    /** Commands often end because the leader is lost, and then the first attempt fails too. */
+    private void noteEnd(String how) {
+        for (int attempt = 1; attempt <= END_ATTEMPTS; attempt++) {
+            try {
+                note("ExecEnd", "", how);
+                return;
+            } catch (ControlFailure e) {
+                if (attempt == END_ATTEMPTS) {
+                    LOG.log(System.Logger.Level.WARNING, "the end of a command is not recorded: {0}", e.text());
+                } else {
+                    LockSupport.parkNanos(END_PAUSE.toNanos());
+                }
+            }
         }
     }
 
