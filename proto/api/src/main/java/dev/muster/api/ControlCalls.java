@@ -1,6 +1,7 @@
 package dev.muster.api;
 
 import static dev.muster.rpc.ObjectType.CLIENT;
+import static dev.muster.rpc.ObjectType.CLUSTER;
 import static dev.muster.rpc.ObjectType.CONFIG;
 import static dev.muster.rpc.ObjectType.NETWORK;
 import static dev.muster.rpc.ObjectType.NODE;
@@ -45,7 +46,7 @@ public final class ControlCalls {
     }
 
     public static Call<UpdateClusterRequest, UpdateClusterResponse> updateCluster() {
-        return call("UpdateCluster", ADMIN, OBJECT, UpdateClusterRequest.parser(), UpdateClusterResponse.parser());
+        return call("UpdateCluster", ADMIN, CLUSTER, UpdateClusterRequest.parser(), UpdateClusterResponse.parser());
     }
 
     public static Call<GetUnlockKeyRequest, GetUnlockKeyResponse> getUnlockKey() {

@@ -16,7 +16,8 @@ public enum ObjectType {
     STACK,
     CLIENT,
     USER,
-    /** The cluster, the host, or anything else that has no name. */
+    CLUSTER,
+    /** The host, or anything else that has no name. */
     OBJECT;
 
     /** As the audit log writes it: {@code service}. */

@@ -92,7 +92,7 @@ public final class CallAudit {
         switch (recorded) {
             case NOTHING -> {}
             case CONTAINER_ACTION -> {
-                if (status >= 400) {
+                if (!done) {
                     failed(request, status);
                 }
             }

@@ -1,6 +1,7 @@
 package dev.muster.manager.gate;
 
 import com.google.protobuf.Message;
+import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ExecInput;
@@ -139,7 +140,12 @@ public record Calls(Control control, HttpCaller caller) {
 
     /** Records in the audit log that the caller is shown something confidential. */
     public void recordShown(String action, AuditSubject.Builder subject, String what) {
-        control.audit().note(action, List.of(subject.build()), what);
+        control.audit()
+                .note(AuditEntry.newBuilder()
+                        .setAction(action)
+                        .addSubjects(subject)
+                        .setDetail(what)
+                        .build());
     }
 
     private void check(Call<?, ?> call) {

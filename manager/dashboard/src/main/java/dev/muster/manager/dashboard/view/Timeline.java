@@ -147,7 +147,8 @@ public record Timeline(List<Event> events) {
             case "RollbackService" -> "Rolled back";
             case "PauseUpdate" -> "Update paused";
             case "ApplyStack" -> "Deployed with its stack";
-            case "ShowValue" -> "The value of " + entry.getResult() + " was shown";
+            // Earlier versions stored the name as the result.
+            case "ShowValue" -> "The value of " + entry.getDetail() + entry.getResult() + " was shown";
             default -> entry.getAction();
         };
         return new Occurrence(entry.getMeta().getCreatedAt(), Mark.NEUTRAL, what + by(entry.getActor()), false);
