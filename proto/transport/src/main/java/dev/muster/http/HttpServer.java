@@ -190,6 +190,12 @@ public final class HttpServer implements AutoCloseable {
     public synchronized void close() {
         connections.close().awaitUninterruptibly();
         handlers.shutdownNow();
+        try {
+            // Interrupted handlers still close their streams, and Netty logs an error if its threads are gone by then.
+            var _ = handlers.awaitTermination(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         events.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -75,7 +75,8 @@ public final class RemoteApi implements AutoCloseable {
             Optional<Cluster> cluster = states.current().cluster();
             Optional<Member> member = part.member();
             if (cluster.isEmpty() || member.isEmpty()) {
-                reportProblem(System.Logger.Level.INFO, "that takes a manager of a swarm, which this node is not");
+                reportProblem(
+                        System.Logger.Level.INFO, "that takes a manager of a swarm, and none runs on this node now");
                 return;
             }
             if (listener.isEmpty()) {

@@ -39,6 +39,7 @@ public final class MembershipUpdater {
     private final LongSupplier nanoTime;
     private final Writer writer;
     private String lastProblem = "";
+    private String lastProbed = "";
 
     /**
      * @param address HOST:PORT of this manager's gRPC
@@ -165,7 +166,11 @@ public final class MembershipUpdater {
         var unreachable =
                 probe.problem(add.nodeId(), add.address()).or(() -> probe.problem(add.nodeId(), add.raftAddress()));
         if (unreachable.isPresent()) {
-            problem("manager " + add.nodeId() + " is not in the Raft group yet: " + unreachable.get());
+            // The first probe usually comes just before the new manager listens.
+            if (add.memberId().equals(lastProbed)) {
+                problem("manager " + add.nodeId() + " is not in the Raft group yet: " + unreachable.get());
+            }
+            lastProbed = add.memberId();
             return false;
         }
         LOG.log(INFO, "manager {0} joins the Raft group (member {1})", add.nodeId(), add.memberId());
