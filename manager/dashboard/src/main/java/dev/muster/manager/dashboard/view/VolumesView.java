@@ -156,7 +156,9 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
                 away > 0
                         ? Words.count(away, "volume is", "volumes are") + " on nodes that are down."
                         : left == 0 ? all + ", all in use." : all + ", " + left + " without a service.",
-                away > 0 ? "The data is there again when the node is." : "",
+                away > 0
+                        ? "The data is there again when the node is."
+                        : "Only volumes of services are listed. For the others, run muster volume ls on their node.",
                 "volumes");
     }
 }
