@@ -79,9 +79,12 @@ async function refresh() {
       headers: { ...sessionHeader(), 'If-None-Match': tag },
     });
     if (answer.status === 401) return document.querySelector('[data-login]') ? undefined : showLogin();
-    // The manager serves a plain page that explains why it is unavailable, and that returns here automatically.
-    if (answer.status === 503 && answer.headers.has('Retry-After')) return location.reload();
-    if (answer.status !== 304) {
+    if (answer.status === 503 && answer.headers.has('Retry-After')) {
+      // A plain page that says why the manager is unavailable. A reload could come just when the dashboard takes over
+      // the port, and would then end on the browser's error page.
+      tag = '';
+      document.body.innerHTML = new DOMParser().parseFromString(await answer.text(), 'text/html').body.innerHTML;
+    } else if (answer.status !== 304) {
       const text = await answer.text();
       if (answer.ok || answer.status === 404 || answer.status === 403) {
         tag = answer.headers.get('ETag') || '';

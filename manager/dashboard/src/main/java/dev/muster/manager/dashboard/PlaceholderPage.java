@@ -76,8 +76,10 @@ public record PlaceholderPage(Reason reason, String more, List<Freshness.Peer> o
             ASSETS.send(exchange);
             return;
         }
-        String page = Pages.write(out -> JteplaceholderGenerated.render(
-                out, null, this, ASSETS.address("muster.css"), exchange.path(), SECONDS));
+        // An open page asks for its content, not for its address.
+        String address = exchange.path().replaceFirst("^" + Pages.PREFIX, "/");
+        String page = Pages.write(
+                out -> JteplaceholderGenerated.render(out, null, this, ASSETS.address("muster.css"), address, SECONDS));
         exchange.responseHeader("Cache-Control", "no-store")
                 .responseHeader("Retry-After", SECONDS)
                 .respond(UNAVAILABLE, "text/html; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));

@@ -35,6 +35,11 @@ class PlaceholderPageTest {
     }
 
     @Test
+    void leadsAnOpenPageToTheSameAddressOnOtherManagers() throws IOException {
+        assertThat(ask(Reason.STARTING, "/view/nodes").answer()).contains("href=\"https://10.0.0.2:9377/nodes\"");
+    }
+
+    @Test
     void hasItsStyle() throws IOException {
         String page = ask(Reason.LOCKED, "/").answer();
         int begin = page.indexOf("/assets/");
