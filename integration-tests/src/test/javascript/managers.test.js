@@ -76,7 +76,9 @@ test("when its own manager is gone the page stays, names the others, and goes on
 
 test("a page shows why its manager is unavailable, and outlasts a closed port after that", async () => {
   const body = "<h1>This manager is starting.</h1>";
-  await page.route("**/*", (route) => route.fulfill({ status: 503, headers: { "Retry-After": "5" }, contentType: "text/html", body }));
+  await page.route("**/*", (route) =>
+    route.fulfill({ status: 503, headers: { "Retry-After": "5" }, contentType: "text/html", body }),
+  );
   await page.getByRole("heading", { name: "This manager is starting." }).waitFor();
   await page.route("**/*", (route) => route.abort("connectionrefused"));
   await page.waitForEvent("requestfailed");
