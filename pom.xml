@@ -6,7 +6,7 @@
 
     <groupId>dev.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <name>Muster</name>
     <description>A multi-host container orchestrator: swarm mode as its own program.</description>
@@ -29,6 +29,8 @@
     </modules>
 
     <properties>
+        <!-- Muster's version. The first heading of CHANGELOG.md names it too. -->
+        <revision>0.1.0</revision>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.muster</groupId>
         <artifactId>muster</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>muster-overlay-net</artifactId>

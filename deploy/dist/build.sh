@@ -17,7 +17,7 @@ done
 # shellcheck source=debian/build.sh
 . "$dist/debian/build.sh"
 
-version=$(sed -n 's|^    <version>\(.*\)</version>|\1|p' "$deploy/../pom.xml" | head -1)
+version=$(muster_version)
 out=$dist/target
 root=$out/muster
 

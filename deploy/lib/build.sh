@@ -22,6 +22,10 @@ commit_time() {
     fi
 }
 
+muster_version() { sed -n 's|^ *<revision>\(.*\)</revision>|\1|p' "$(source_tree)/pom.xml"; }
+
+commit_name() { git -C "$(source_tree)" rev-parse --short=8 HEAD 2>/dev/null || printf unknown; }
+
 build_muster() {
     if ! needs_build; then
         step "build: up to date"
@@ -45,10 +49,10 @@ build_with() {
     local tree started commit time
     tree=$(source_tree)
     mkdir -p "$tree/deploy/target"
-    # Maven only adds jars there, and one of a module that has been renamed would hide current classes.
-    rm -f "$tree"/deploy/{cli,node}/target/lib/muster-*.jar
+    # Maven only adds jars there, and one of an earlier version or of a renamed module would hide current classes.
+    rm -f "$tree"/deploy/{cli,node}/target/{,lib/}muster-*.jar
     started=$(mktemp)
-    commit=$(git -C "$tree" rev-parse --short HEAD 2>/dev/null || printf unknown)
+    commit=$(commit_name)
     # The same commit gives the same jars, whenever it is built.
     time=$(commit_time)
     # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.

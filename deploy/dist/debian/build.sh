@@ -1,17 +1,8 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # Makes the Debian packages of the tree in $root. Sourced by dist/build.sh.
 
-# A snapshot sorts before its release, and after the snapshots before it.
-debian_version() {
-    local commit
-    case $version in
-    *-SNAPSHOT)
-        commit=$(git -C "$deploy" rev-parse --short HEAD 2>/dev/null || printf unknown)
-        printf '%s~%s.%s-1\n' "${version%-SNAPSHOT}" "$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d.%H%M%S)" "$commit"
-        ;;
-    *) printf '%s-1\n' "$version" ;;
-    esac
-}
+# The revision is the commit's time and name, so that a later build of the same version sorts after an earlier one.
+debian_version() { printf '%s-%s.%s\n' "$version" "$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d.%H%M%S)" "$(commit_name)"; }
 
 # install_file MODE SOURCE TARGET: TARGET is below the package's root.
 install_file() { install -D -m "$1" "$2" "$package/$3"; }
