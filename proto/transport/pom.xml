@@ -52,6 +52,12 @@
             <classifier>linux-x86_64</classifier>
             <scope>runtime</scope>
         </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-native-epoll</artifactId>
+            <classifier>linux-aarch_64</classifier>
+            <scope>runtime</scope>
+        </dependency>
         <!-- Certificate requests and certificates of dev.muster.pki. -->
         <dependency>
             <groupId>org.bouncycastle</groupId>
