@@ -1,6 +1,6 @@
 /**
  * Load balancing with nftables: decides which task gets a connection to a virtual address or a published port. Depends
- * on {@code plan}.
+ * on {@code plan} and {@code link}.
  *
  * <p>There are three tables. Each has a class that writes its text:
  * {@link dev.muster.net.lb.VipTable} in an overlay network's hidden namespace, {@link dev.muster.net.lb.HostTable} in

@@ -6,8 +6,8 @@
  * this node, with the handlers that {@code Agent} adds.
  *
  * <p>Without managers, the last assignments stay in force. May depend on {@code task}, {@code journal}, {@code log},
- * {@code lock}, {@code volume} and on {@code dev.muster.pki} for channels. Start reading at {@code Agent}, then
- * {@code AssignmentSet}.
+ * {@code lock}, {@code volume}, {@code event}, {@code runtime}, {@code usage} and on {@code dev.muster.pki} for
+ * channels. Start reading at {@code Agent}, then {@code AssignmentSet}.
  */
 @NullMarked
 package dev.muster.worker.agent;

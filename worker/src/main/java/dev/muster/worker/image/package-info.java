@@ -5,7 +5,7 @@
  * {@code RegistryHosts}), streams blobs into containerd's content store and has it unpack the layers.
  * {@code DigestResolver} resolves tags to digests for managers.
  *
- * <p>Credentials reach only the image's own registry. May depend on {@code lock}, {@code runtime} and
+ * <p>Credentials reach only the image's own registry. May depend on {@code lock}, {@code mount}, {@code runtime} and
  * {@code runtime.containerd}. Start reading at {@code ImageService}, then {@code ImageReference}.
  */
 @NullMarked

@@ -6,8 +6,8 @@
  * continues where an earlier one, or an earlier process, stopped.
  *
  * <p>May depend on {@code runtime}, {@code image}, {@code log}, {@code health}, {@code secret}, {@code volume},
- * {@code mount}, {@code journal}, {@code lock} and on {@code dev.muster.net}. Managers and connections are handled in
- * {@code agent}. Start reading at {@code TaskPlan}, then {@code TaskControllers}.
+ * {@code mount}, {@code journal}, {@code lock}, {@code event} and on {@code dev.muster.net}. Managers and connections
+ * are handled in {@code agent}. Start reading at {@code TaskPlan}, then {@code TaskControllers}.
  */
 @NullMarked
 package dev.muster.worker.task;

@@ -3,7 +3,7 @@
  * system in its options, if any, is mounted while the volume is in use. Volumes are never deleted with a task, except
  * the anonymous ones of that task.
  *
- * <p>May depend on {@code mount}. Start reading at {@link dev.muster.worker.volume.LocalVolumes}.
+ * <p>May depend on {@code mount} and {@code event}. Start reading at {@link dev.muster.worker.volume.LocalVolumes}.
  */
 @NullMarked
 package dev.muster.worker.volume;

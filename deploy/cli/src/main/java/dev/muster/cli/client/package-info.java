@@ -1,7 +1,6 @@
 /**
  * {@code muster client …}: the clients that may use the API over TCP. {@link dev.muster.cli.client.ClientCommands}
- * lists the commands, {@link dev.muster.cli.client.CertificateFiles} writes the files that a client needs. Depends on
- * {@code command}, {@code flag}, {@code output} and {@code transport}.
+ * lists the commands, {@link dev.muster.cli.client.CertificateFiles} writes the files that a client needs.
  */
 @NullMarked
 package dev.muster.cli.client;

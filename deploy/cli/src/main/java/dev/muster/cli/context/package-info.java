@@ -1,7 +1,7 @@
 /**
  * Named daemons (contexts): {@code muster context …}, and how a command finds its daemon. Start with
- * {@link dev.muster.cli.context.DaemonChoice}. {@link dev.muster.cli.context.ContextStore} shares its files with Docker's
- * client. Depends on {@code command}, {@code settings}, {@code output} and {@code transport}.
+ * {@link dev.muster.cli.context.DaemonChoice}. {@link dev.muster.cli.context.ContextStore} shares its files with
+ * Docker's client.
  */
 @NullMarked
 package dev.muster.cli.context;

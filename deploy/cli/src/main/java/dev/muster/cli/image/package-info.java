@@ -1,7 +1,6 @@
 /**
- * Commands about the images of the node that the daemon runs on, over its Docker-compatible routes: {@code muster image} and the short
- * forms such as {@code muster pull}. Depends on {@code command}, {@code output}, {@code progress}, {@code auth} and {@code transport}. Start
- * with {@code ImageCommands}.
+ * Commands about the images of the node that the daemon runs on, over its Docker-compatible routes: {@code muster
+ * image} and the short forms such as {@code muster pull}. Start with {@code ImageCommands}.
  */
 @NullMarked
 package dev.muster.cli.image;

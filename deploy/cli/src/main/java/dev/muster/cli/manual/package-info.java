@@ -1,6 +1,6 @@
 /**
- * Makes the manual pages, from the same tables as help: {@link dev.muster.cli.manual.ManualMain}. Only the build of the package
- * uses it. Depends on {@code command} and {@code flag}.
+ * Makes the manual pages, from the same tables as help: {@link dev.muster.cli.manual.ManualMain}. Only the build of the
+ * package uses it.
  */
 @NullMarked
 package dev.muster.cli.manual;

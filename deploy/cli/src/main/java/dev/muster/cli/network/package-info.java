@@ -1,7 +1,6 @@
 /**
  * {@code muster network …}: {@link dev.muster.cli.network.NetworkCommands} lists the commands,
- * {@link dev.muster.cli.network.IpamFlags} assigns ranges, gateways and auxiliary addresses to their subnets. Depends
- * on {@code command}, {@code flag}, {@code output} and {@code transport}.
+ * {@link dev.muster.cli.network.IpamFlags} assigns ranges, gateways and auxiliary addresses to their subnets.
  */
 @NullMarked
 package dev.muster.cli.network;

@@ -1,7 +1,6 @@
 /**
  * {@code muster secret …} and {@code muster config …}: {@link dev.muster.cli.object.PayloadCommands} has the commands
- * of both, and makes its calls through a {@link dev.muster.cli.object.PayloadKind}. Depends on
- * {@code command}, {@code flag}, {@code output} and {@code transport}.
+ * of both, and makes its calls through a {@link dev.muster.cli.object.PayloadKind}.
  */
 @NullMarked
 package dev.muster.cli.object;

@@ -1,6 +1,5 @@
 /**
- * {@code muster swarm …}: {@link dev.muster.cli.swarm.SwarmCommands} lists the commands. Depends on {@code command},
- * {@code flag}, {@code node} and {@code transport}.
+ * {@code muster swarm …}: {@link dev.muster.cli.swarm.SwarmCommands} lists the commands.
  */
 @NullMarked
 package dev.muster.cli.swarm;

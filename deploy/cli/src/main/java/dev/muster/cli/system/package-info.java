@@ -1,6 +1,6 @@
 /**
  * {@code muster system …}, {@code muster info} and {@code muster version}: commands about the daemon, not about the
- * cluster's objects. Depends on {@code command}, {@code flag}, {@code output} and {@code transport}.
+ * cluster's objects.
  */
 @NullMarked
 package dev.muster.cli.system;

@@ -1,6 +1,6 @@
 /**
- * The commands of {@code muster volume}: volumes of the node that the daemon runs on, over its Docker-compatible routes.
- * Depends on {@code command}, {@code output}, {@code json} and {@code transport}. Start with {@code VolumeCommands}.
+ * The commands of {@code muster volume}: volumes of the node that the daemon runs on, over its Docker-compatible
+ * routes. Start with {@code VolumeCommands}.
  */
 @NullMarked
 package dev.muster.cli.volume;

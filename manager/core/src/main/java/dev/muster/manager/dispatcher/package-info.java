@@ -5,7 +5,7 @@
  * <p>May depend on {@code state}, {@code loop} and {@code settings}. Start reading at
  * {@link dev.muster.manager.dispatcher.Dispatcher}, which lasts for one leadership;
  * {@link dev.muster.manager.dispatcher.AssignmentFeed} is what a node is told,
- * {@link dev.muster.manager.dispatcher.AssignmentFeed} how it is sent as increments,
+ * {@link dev.muster.manager.dispatcher.AssignmentMessages} how it is cut into messages,
  * {@link dev.muster.manager.dispatcher.StopOrder} why a stop may wait.
  */
 @NullMarked

@@ -6,8 +6,8 @@
  * ({@link dev.muster.manager.peer.LeaderLogs}). Calls wait during a change of leader, so that users see a delay and no
  * error.
  *
- * <p>May depend on {@code state}, {@code dev.muster.api}, {@code dev.muster.pki} and gRPC. Start reading at
- * {@link dev.muster.manager.peer.LeaderProposer}.
+ * <p>May depend on {@code state}, {@code usage}, {@code dev.muster.api}, {@code dev.muster.pki} and gRPC. Start reading
+ * at {@link dev.muster.manager.peer.LeaderProposer}.
  */
 @NullMarked
 package dev.muster.manager.peer;

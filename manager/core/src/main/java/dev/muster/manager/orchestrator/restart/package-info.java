@@ -4,7 +4,7 @@
  * in the same slot, which prepares itself during the delay;
  * {@link dev.muster.manager.orchestrator.restart.StartReconciler} starts waiting tasks, for updates too.
  *
- * <p>May depend on {@code dev.muster.manager.state}, loop and orchestrator.slot. Pure. Start reading at
+ * <p>May depend on {@code dev.muster.manager.state}, loop, placement and orchestrator.slot. Pure. Start reading at
  * {@link dev.muster.manager.orchestrator.restart.RestartReconciler}.
  */
 @NullMarked

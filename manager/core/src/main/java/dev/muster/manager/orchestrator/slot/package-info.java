@@ -4,8 +4,8 @@
  * ({@link dev.muster.manager.orchestrator.slot.RestartRule}), and how tasks are created
  * ({@link dev.muster.manager.orchestrator.slot.NewTasks}).
  *
- * <p>May depend on {@code dev.muster.manager.state}, placement and revision rules. Pure. Start reading at
- * {@link dev.muster.manager.orchestrator.slot.SlotTasks}.
+ * <p>May depend on {@code dev.muster.manager.state}, loop, and placement, revision and dependency rules. Pure. Start
+ * reading at {@link dev.muster.manager.orchestrator.slot.SlotTasks}.
  */
 @NullMarked
 package dev.muster.manager.orchestrator.slot;
