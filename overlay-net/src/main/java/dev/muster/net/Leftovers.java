@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 /**
  * Decides which ports to delete explicitly. A port disappears by itself, cheaply and together with others, when its
- * container's namespace ends. Deleting it takes 20 ms under the kernel lock that every other change of links needs. So
+ * container's namespace ends. Deleting it is slow, under the kernel lock that every other change of links needs. So
  * a port is deleted only if it is still there at the second check, which means that something keeps its namespace
  * alive.
  */

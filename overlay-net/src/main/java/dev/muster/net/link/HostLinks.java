@@ -242,7 +242,7 @@ public final class HostLinks implements AutoCloseable {
         return addresses;
     }
 
-    /** Deletes a container's port, if it exists. The kernel takes about 20 ms for it. */
+    /** Deletes a container's port, if it exists. This is slow: see {@code Leftovers}. */
     public void unplugEgress(Ipv4 address) {
         socket.execute(Links.delete(egressPort(address)));
     }

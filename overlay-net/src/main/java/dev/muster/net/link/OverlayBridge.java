@@ -302,8 +302,8 @@ public final class OverlayBridge implements AutoCloseable {
     }
 
     /**
-     * Removes a container's port and with it the container's end; nothing happens if there is none. The kernel takes
-     * about 20 ms for it.
+     * Removes a container's port and with it the container's end; nothing happens if there is none. This is slow:
+     * see {@code Leftovers}.
      */
     public void unplug(Ipv4 address) {
         socket.execute(
