@@ -1,7 +1,7 @@
 /**
- * Rules that hold for the repository as a whole: which package may import which ({@code ArchitectureTest}), and what
- * its sources look like ({@code TidyTest}). The tests only read compiled classes and source files; they run none of
- * that code.
+ * Rules that hold for the repository as a whole: which package may import which ({@code ArchitectureTest}), what its
+ * sources look like ({@code TidyTest}), and that its documents match the code ({@code ReferencePagesTest},
+ * {@code VersionTest}). The tests start no daemon.
  */
 @NullMarked
 package dev.muster.architecture;
