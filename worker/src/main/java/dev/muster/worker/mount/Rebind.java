@@ -1,5 +1,7 @@
 package dev.muster.worker.mount;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
@@ -14,14 +16,9 @@ import java.time.Duration;
 /** Replaces a bind mount in a running container. Stateless; any thread. */
 @SuppressWarnings("restricted")
 public final class Rebind {
-    /** Numbers of system calls on amd64. Older C libraries have no functions for the last three. */
-    private static final long CLOSE = 3;
-
-    private static final long UMOUNT2 = 166;
-    private static final long OPENAT = 257;
-    private static final long UNSHARE = 272;
-    private static final long SETNS = 308;
+    /** Older C libraries have no functions for these system calls. Their numbers are the same on amd64 and arm64. */
     private static final long OPEN_TREE = 428;
+
     private static final long MOVE_MOUNT = 429;
     private static final long MOUNT_SETATTR = 442;
 
@@ -29,10 +26,10 @@ public final class Rebind {
     private static final long AT_FDCWD = -100;
 
     private static final long AT_EMPTY_PATH = 0x1000;
-    private static final long O_CLOEXEC = 0x80000;
-    private static final long CLONE_FS = 0x200;
-    private static final long CLONE_NEWNS = 0x20000;
-    private static final long MNT_DETACH = 2;
+    private static final int O_CLOEXEC = 0x80000;
+    private static final int CLONE_FS = 0x200;
+    private static final int CLONE_NEWNS = 0x20000;
+    private static final int MNT_DETACH = 2;
     private static final long OPEN_TREE_CLONE = 1;
     private static final long MOVE_MOUNT_F_EMPTY_PATH = 0x04;
     private static final long MOVE_MOUNT_T_SYMLINKS = 0x10;
@@ -41,6 +38,12 @@ public final class Rebind {
             "syscall",
             FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
             Linker.Option.firstVariadicArg(1));
+    private static final MethodHandle OPEN =
+            Libc.handle("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), Linker.Option.firstVariadicArg(2));
+    private static final MethodHandle CLOSE = Libc.handle("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static final MethodHandle UNSHARE = Libc.handle("unshare", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static final MethodHandle SETNS = Libc.handle("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+    private static final MethodHandle UNMOUNT = Libc.handle("umount2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
 
     private Rebind() {}
 
@@ -65,27 +68,27 @@ public final class Rebind {
             var state = Libc.state(arena);
             long empty = arena.allocateFrom("").address();
             long from = arena.allocateFrom(source.toString()).address();
-            long to = arena.allocateFrom(target).address();
-            long process = arena.allocateFrom("/proc/" + pid + "/ns/mnt").address();
+            var to = arena.allocateFrom(target);
+            var process = arena.allocateFrom("/proc/" + pid + "/ns/mnt");
             // struct mount_attr: to set, to clear, propagation, user namespace.
             var attributes = arena.allocateFrom(JAVA_LONG, readOnly ? Mounts.READ_ONLY : 0, 0, Mounts.PRIVATE, 0);
             long tree = call(state, OPEN_TREE, AT_FDCWD, from, OPEN_TREE_CLONE | O_CLOEXEC, 0, 0);
-            long namespace = tree < 0 ? -1 : call(state, OPENAT, AT_FDCWD, process, O_CLOEXEC, 0, 0);
+            int namespace = tree < 0 ? -1 : (int) OPEN.invokeExact(state, process, O_CLOEXEC);
             long size = attributes.byteSize();
             try {
                 boolean done = namespace >= 0
                         && call(state, MOUNT_SETATTR, tree, empty, AT_EMPTY_PATH, attributes.address(), size) == 0
-                        && call(state, UNSHARE, CLONE_FS, 0, 0, 0, 0) == 0
-                        && call(state, SETNS, namespace, CLONE_NEWNS, 0, 0, 0) == 0
+                        && (int) UNSHARE.invokeExact(state, CLONE_FS) == 0
+                        && (int) SETNS.invokeExact(state, namespace, CLONE_NEWNS) == 0
                         // Nothing can be mounted on top of a deleted file, so the old mount must go first.
-                        && (call(state, UMOUNT2, to, MNT_DETACH, 0, 0, 0) == 0 || Libc.errno(state) == Mounts.EINVAL)
+                        && ((int) UNMOUNT.invokeExact(state, to, MNT_DETACH) == 0 || Libc.errno(state) == Mounts.EINVAL)
                         && call(
                                         state,
                                         MOVE_MOUNT,
                                         tree,
                                         empty,
                                         AT_FDCWD,
-                                        to,
+                                        to.address(),
                                         MOVE_MOUNT_F_EMPTY_PATH | MOVE_MOUNT_T_SYMLINKS)
                                 == 0;
                 if (!done) {
@@ -93,8 +96,8 @@ public final class Rebind {
                 }
                 return true;
             } finally {
-                call(state, CLOSE, tree, 0, 0, 0, 0);
-                call(state, CLOSE, namespace, 0, 0, 0, 0);
+                int _ = (int) CLOSE.invokeExact(state, (int) tree);
+                int _ = (int) CLOSE.invokeExact(state, namespace);
             }
         } catch (Throwable e) {
             throw Libc.unchecked(e);
