@@ -68,6 +68,8 @@ public final class Mounts {
             "umount2", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
     private static final MethodHandle STATFS = Libc.handle(
             "statfs", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS));
+    private static final MethodHandle GETPAGESIZE =
+            Libc.handle("getpagesize", FunctionDescriptor.of(ValueLayout.JAVA_INT));
 
     private Mounts() {}
 
@@ -126,6 +128,15 @@ public final class Mounts {
     /** The {@link #RESTRICTIONS} of the mount that the path lies on. */
     public static long restrictions(Path path) {
         return statfs(path, STATFS_FLAGS_OFFSET) & RESTRICTIONS;
+    }
+
+    /** The size of a page of memory, which is the unit of a tmpfs. Kernels for arm64 have 4, 16 or 64 KiB. */
+    public static int pageBytes() {
+        try (var arena = Arena.ofConfined()) {
+            return (int) GETPAGESIZE.invokeExact(Libc.state(arena));
+        } catch (Throwable e) {
+            throw Libc.unchecked(e);
+        }
     }
 
     private static long statfs(Path path, long offset) {

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * this process. It is never swapped, if the kernel supports that. Thread-safe for different tasks.
  */
 public final class SecretMounts {
-    private static final int PAGE_BYTES = 4096;
+    private static final int PAGE_BYTES = Mounts.pageBytes();
 
     /** For directories and the kernel's own accounting. */
     private static final int SPARE_PAGES = 16;

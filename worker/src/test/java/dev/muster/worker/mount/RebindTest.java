@@ -22,7 +22,8 @@ class RebindTest {
             Files.delete(source);
             Files.writeString(source, "new");
 
-            boolean done = Rebind.replace((int) container.pid(), source, target.toString(), true, Duration.ofMinutes(1));
+            boolean done =
+                    Rebind.replace((int) container.pid(), source, target.toString(), true, Duration.ofMinutes(1));
 
             var seen = Path.of("/proc/" + container.pid() + "/root" + target);
             assertThat(done).isTrue();

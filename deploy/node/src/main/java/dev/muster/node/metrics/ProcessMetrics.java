@@ -13,7 +13,6 @@ import java.nio.file.Path;
 final class ProcessMetrics {
     private static final Path SELF = Path.of("/proc/self");
     private static final double TICKS_PER_SECOND = 100;
-    private static final int PAGE_BYTES = 4096;
 
     // Field indexes in /proc/self/stat, counted from after the process name.
     private static final int USER = 11;
@@ -21,7 +20,6 @@ final class ProcessMetrics {
     private static final int THREADS = 17;
     private static final int START = 19;
     private static final int VIRTUAL = 20;
-    private static final int RESIDENT = 21;
 
     private ProcessMetrics() {}
 
@@ -36,7 +34,7 @@ final class ProcessMetrics {
             to.gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.")
                     .add(number(status[VIRTUAL]));
             to.gauge("process_resident_memory_bytes", "Resident memory size in bytes.")
-                    .add(number(status[RESIDENT]) * PAGE_BYTES);
+                    .add(value(SELF.resolve("status"), "VmRSS:") * 1024);
             to.gauge("process_open_fds", "Number of open file descriptors.").add(files.count());
             to.gauge("process_max_fds", "Maximum number of open file descriptors.")
                     .add(maxFiles());
