@@ -13,6 +13,7 @@ import dev.muster.cli.container.ContainerCommands;
 import dev.muster.cli.container.InspectCommand;
 import dev.muster.cli.context.ContextCommands;
 import dev.muster.cli.context.DaemonChoice;
+import dev.muster.cli.host.NodeAdd;
 import dev.muster.cli.image.ImageCommands;
 import dev.muster.cli.network.NetworkCommands;
 import dev.muster.cli.node.NodeCommands;
@@ -30,6 +31,7 @@ import dev.muster.cli.user.AuditCommand;
 import dev.muster.cli.user.UserCommands;
 import dev.muster.cli.volume.VolumeCommands;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +60,7 @@ public final class Muster {
         add(groups, "context", "Manage contexts (named daemons)", ContextCommands::commands);
         add(groups, "image", "Manage images of this node", ImageCommands::commands);
         add(groups, "network", "Manage networks", NetworkCommands::commands);
-        add(groups, "node", "Manage nodes", NodeCommands::commands);
+        add(groups, "node", "Manage nodes", Muster::nodeCommands);
         add(groups, "secret", "Manage secrets", PayloadCommands::secrets);
         add(groups, "service", "Manage services", ServiceCommands::commands);
         add(groups, "stack", "Manage stacks", StackCommands::commands);
@@ -71,6 +73,12 @@ public final class Muster {
 
     private static void add(Map<String, Branch> groups, String name, String summary, Supplier<List<Command>> commands) {
         groups.put(name, new Branch(summary, () -> new CommandGroup(name, summary, commands.get())));
+    }
+
+    private static List<Command> nodeCommands() {
+        List<Command> commands = new ArrayList<>(NodeCommands.commands());
+        commands.addFirst(NodeAdd.command());
+        return commands;
     }
 
     private static Map<String, Supplier<Command>> topLevel() {

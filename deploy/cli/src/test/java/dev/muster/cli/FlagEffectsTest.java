@@ -35,6 +35,9 @@ class FlagEffectsTest {
     /** The flags of these commands change the user's files: ContextCommandsTest checks them. */
     private static final Set<String> WITHOUT_DAEMON = Set.of("context create", "context rm", "context update");
 
+    /** The flags of these commands take effect on other hosts: HostsIT tries them. */
+    private static final Set<String> OVER_SSH = Set.of("node add", "node upgrade");
+
     /** Commands wait between two polls, and {@code stats} waits for a second: several clients wait at the same time. */
     private static final int CLIENTS = 8;
 
@@ -189,7 +192,7 @@ class FlagEffectsTest {
 
     /** A flag that the file does not name must refuse to be used. */
     private void untried(Client client, String path, Command command) {
-        if (WITHOUT_DAEMON.contains(path) || path.equals(MAKES_KEYS)) {
+        if (WITHOUT_DAEMON.contains(path) || OVER_SSH.contains(path) || path.equals(MAKES_KEYS)) {
             return;
         }
         for (Flag flag : command.flags().get().all()) {

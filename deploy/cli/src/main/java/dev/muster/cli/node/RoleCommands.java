@@ -11,7 +11,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 
 /** {@code node promote} and {@code node demote}: set a node's desired role. The cluster then changes the role. */
-final class RoleCommands {
+public final class RoleCommands {
     private RoleCommands() {}
 
     static int promote(Invocation invocation) {
@@ -34,7 +34,7 @@ final class RoleCommands {
         });
     }
 
-    static NodeRole role(String word) {
+    public static NodeRole role(String word) {
         return switch (LetterCase.lower(word)) {
             case "worker" -> NodeRole.ROLE_WORKER;
             case "manager" -> NodeRole.ROLE_MANAGER;

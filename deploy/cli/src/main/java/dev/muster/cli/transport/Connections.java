@@ -40,7 +40,8 @@ final class Connections implements AutoCloseable {
         return switch (address) {
             case DaemonAddress.Local local -> UnixChannel.connect(local, nanos, timeout);
             case DaemonAddress.Remote remote -> TlsConnection.connect(remote, timeout);
-            case DaemonAddress.Ssh ssh -> SshConnection.connect(ssh, nanos, timeout);
+            case DaemonAddress.Ssh ssh -> SshConnection.connect(ssh, SshConnection.command(ssh), nanos, timeout);
+            case DaemonAddress.Piped piped -> SshConnection.connect(piped, piped.command(), nanos, timeout);
         };
     }
 

@@ -2,6 +2,7 @@ package dev.muster.cli.transport;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /** Where the daemon is, as {@code -H} names it. */
@@ -39,6 +40,18 @@ public sealed interface DaemonAddress {
             String at = user.isEmpty() ? "" : user + "@";
             String name = host.contains(":") ? "[" + host + "]" : host;
             return SSH + at + name + (port.isEmpty() ? "" : ":" + port) + socket;
+        }
+    }
+
+    /**
+     * A daemon behind the standard input and output of a program, which ends in {@code muster system dial-stdio}.
+     *
+     * @param name its host, for messages
+     */
+    record Piped(String name, List<String> command) implements DaemonAddress {
+        @Override
+        public String toString() {
+            return name;
         }
     }
 

@@ -20,7 +20,7 @@ final class SshConnection implements Connection {
 
     private static final int MAX_ERROR_BYTES = 4 << 10;
 
-    private final DaemonAddress.Ssh address;
+    private final DaemonAddress address;
     private final Process ssh;
     private final InputStream input;
     private final LongSupplier nanos;
@@ -28,7 +28,7 @@ final class SshConnection implements Connection {
     private volatile long moved;
     private volatile boolean answered;
 
-    private SshConnection(DaemonAddress.Ssh address, Process ssh, LongSupplier nanos, Duration timeout) {
+    private SshConnection(DaemonAddress address, Process ssh, LongSupplier nanos, Duration timeout) {
         this.address = address;
         this.ssh = ssh;
         this.input = new BufferedInputStream(new Watched(ssh.getInputStream()), 16 << 10);
@@ -37,10 +37,10 @@ final class SshConnection implements Connection {
         this.moved = nanos.getAsLong();
     }
 
-    static SshConnection connect(DaemonAddress.Ssh address, LongSupplier nanos, Duration timeout) {
+    static SshConnection connect(DaemonAddress address, List<String> command, LongSupplier nanos, Duration timeout) {
         Process ssh;
         try {
-            var builder = new ProcessBuilder(command(address));
+            var builder = new ProcessBuilder(command);
             CallerText.restoreLocale(builder.environment());
             ssh = builder.start();
         } catch (IOException failure) {

@@ -1,0 +1,159 @@
+package dev.muster.cli.host;
+
+import dev.muster.api.LocalNodeState;
+import dev.muster.api.Node;
+import dev.muster.api.NodeInfoResponse;
+import dev.muster.api.NodeRole;
+import dev.muster.api.NodeState;
+import dev.muster.api.VersionResponse;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.host.Packages.Deb;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides what {@code node add} does with a host. Pure. A host that must not be added gets a {@link CommandFailure}.
+ *
+ * @param role empty if the user has named none
+ * @param manager the version of the manager that the command talks to, which counts as the cluster's
+ */
+record AddPlan(
+        Optional<NodeRole> role,
+        Map<String, String> labels,
+        AdvertiseAddress advertise,
+        Packages packages,
+        VersionResponse manager) {
+
+    sealed interface Step {}
+
+    /** The host is a node of the cluster already. */
+    record Member(Node node) implements Step {}
+
+    /** The host has to join, after the installation of the packages, if any. */
+    record Join(HostFacts host, String address, List<Deb> install, List<String> warnings) implements Step {}
+
+    Step decide(HostFacts host, List<Node> nodes) {
+        if (host.daemon().isEmpty() && host.has("membership")) {
+            throw new CommandFailure("it has the state of a cluster, but its daemon does not answer: start it ('systemctl"
+                    + " start musterd'), or delete that state with all volumes ('apt purge muster')");
+        }
+        Optional<Node> member = host.daemon().flatMap(daemon -> member(daemon, nodes));
+        if (member.isPresent()) {
+            requireAsWanted(member.get(), host);
+            return new Member(member.get());
+        }
+        String address = advertise.of(host);
+        List<String> warnings = new ArrayList<>(namesakes(host, address, nodes));
+        List<Deb> install = install(host);
+        install.stream()
+                .findFirst()
+                .map(Deb::version)
+                .or(host::installed)
+                .filter(version -> !version.isOfCommit(manager.getGitCommit()))
+                .filter(_ -> !manager.getGitCommit().equals("unknown"))
+                .ifPresent(version -> warnings.add("its package " + version + " is another build than the manager's ("
+                        + manager.getGitCommit() + "): 'muster node upgrade' gives all nodes the same"));
+        return new Join(host, address, install, warnings);
+    }
+
+    /** The node that a daemon is; empty if it is in no cluster. */
+    static Optional<Node> member(NodeInfoResponse daemon, List<Node> nodes) {
+        if (daemon.getState() == LocalNodeState.LOCAL_INACTIVE) {
+            return Optional.empty();
+        }
+        if (daemon.getState() == LocalNodeState.LOCAL_LOCKED) {
+            throw new CommandFailure("it is a locked manager, of this cluster or another: run 'muster swarm unlock' there");
+        }
+        if (daemon.getNodeId().isEmpty()) {
+            throw new CommandFailure("it is in a cluster, but cannot say in which: "
+                    + (daemon.getError().isEmpty() ? "its daemon is still starting, try again" : daemon.getError()));
+        }
+        return Optional.of(nodes.stream()
+                .filter(node -> node.getId().equals(daemon.getNodeId()))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure("it belongs to another cluster, or was removed from this one:"
+                        + " 'muster swarm leave' there takes it out")));
+    }
+
+    /** Labels that a member lacks are added, because an interrupted run may have left them out. Nothing else changes. */
+    private void requireAsWanted(Node node, HostFacts host) {
+        String name = Nodes.name(node);
+        String member = "it is a member already, as " + name + ", but ";
+        if (role.isPresent() && role.get() != node.getSpec().getRole()) {
+            throw new CommandFailure(member
+                    + (role.get() == NodeRole.ROLE_MANAGER
+                            ? "a worker: use 'muster node promote "
+                            : "a manager: use 'muster node demote ")
+                    + name + "'");
+        }
+        labels.forEach((key, value) -> {
+            String present = node.getSpec().getAnnotations().getLabelsOrDefault(key, value);
+            if (!present.equals(value)) {
+                throw new CommandFailure(member + "with the label " + key + "=" + present
+                        + ": use 'muster node update --label-add " + key + "=" + value + " " + name + "'");
+            }
+        });
+        String address = host.daemon().orElseThrow().getNodeAddress();
+        if (!advertise.given().isEmpty() && !advertise.of(host).equals(address)) {
+            throw new CommandFailure(member + "with the address " + address + ": for another, it must leave and join again");
+        }
+    }
+
+    /** Commands and constraints name nodes by their host names, so two working nodes must not share one. */
+    private static List<String> namesakes(HostFacts host, String address, List<Node> nodes) {
+        List<String> warnings = new ArrayList<>();
+        for (Node node : nodes) {
+            if (Nodes.name(node).equals(host.name())) {
+                String other = node.getStatus().getAddress();
+                if (node.getStatus().getState() != NodeState.NODE_DOWN && !other.equals(address)) {
+                    throw nameTaken(host, "the node at " + other);
+                }
+                warnings.add("an earlier node has the name " + host.name() + " too: remove it with 'muster node rm "
+                        + node.getId() + "'");
+            }
+        }
+        return warnings;
+    }
+
+    static CommandFailure nameTaken(HostFacts host, String by) {
+        return new CommandFailure("its host name " + host.name() + " is also that of " + by
+                + ": change it with 'hostnamectl set-hostname NAME'"
+                + (host.daemon().isPresent() ? ", and restart musterd" : ""));
+    }
+
+    /** The manager's own build is the first choice. Otherwise it is the newest build of the cluster's version. */
+    private List<Deb> install(HostFacts host) {
+        String release = manager.getVersion();
+        Optional<PackageVersion> installed = host.installed();
+        if (installed.isEmpty() && host.daemon().filter(one -> one.getServerVersion().equals(release)).isPresent()) {
+            return List.of();
+        }
+        List<Deb> offered = packages.fitting(host).stream()
+                .filter(deb -> deb.version().release().equals(release))
+                .filter(deb -> installed.filter(version -> version.isAfter(deb.version())).isEmpty())
+                .toList();
+        Optional<Deb> best = offered.stream()
+                .filter(deb -> deb.version().isOfCommit(manager.getGitCommit()))
+                .findFirst()
+                .or(() -> offered.stream().findFirst());
+        if (installed.isPresent()) {
+            PackageVersion version = installed.get();
+            boolean isBest = version.isOfCommit(manager.getGitCommit())
+                    || best.filter(deb -> deb.version().isAfter(version)).isEmpty();
+            if (version.release().equals(release) && isBest && !host.has("unfinished")) {
+                return List.of();
+            }
+            if (new PackageVersion(version.release()).isAfter(new PackageVersion(release))) {
+                throw new CommandFailure("it has Muster " + version + ", which is later than the cluster's " + release
+                        + ": upgrade the cluster first");
+            }
+        }
+        Packages.requireApt(host);
+        return packages.toInstall(
+                best.orElseThrow(() -> packages.missing(
+                        "a package of the cluster's version " + release + " for " + host.architecture())),
+                host);
+    }
+}

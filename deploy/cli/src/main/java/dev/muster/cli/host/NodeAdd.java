@@ -1,0 +1,222 @@
+package dev.muster.cli.host;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetClusterRequest;
+import dev.muster.api.JoinRequest;
+import dev.muster.api.Node;
+import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeProblems;
+import dev.muster.api.NodeRole;
+import dev.muster.api.VersionRequest;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.host.AddPlan.Join;
+import dev.muster.cli.host.AddPlan.Member;
+import dev.muster.cli.host.AddPlan.Step;
+import dev.muster.cli.node.NodeNames;
+import dev.muster.cli.node.PortCheck;
+import dev.muster.cli.node.RoleCommands;
+import dev.muster.cli.transport.Daemon;
+import dev.muster.cli.value.Pairs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@code muster node add}: checks all hosts, installs the package where it is needed, and lets the hosts join. */
+public final class NodeAdd {
+
+    private final Invocation invocation;
+    private final AddPlan plan;
+    private final NodeRole role;
+    private final Nodes nodes;
+    private final Report report;
+    private final Node manager;
+    private final String token;
+    private final boolean autolock;
+
+    /** What is to be done for one argument. */
+    private record Work(Target target, Attempt<Step> step) {}
+
+    private NodeAdd(Invocation invocation, AddPlan plan, Nodes nodes, Report report) {
+        this.invocation = invocation;
+        this.plan = plan;
+        this.role = plan.role().orElse(NodeRole.ROLE_WORKER);
+        this.nodes = nodes;
+        this.report = report;
+        var cluster = invocation.call(ControlCalls.getCluster(), GetClusterRequest.getDefaultInstance());
+        this.token = role == NodeRole.ROLE_MANAGER ? cluster.getManagerToken() : cluster.getWorkerToken();
+        if (token.isEmpty()) {
+            throw new CommandFailure("adding a node needs the role admin");
+        }
+        this.autolock = cluster.getCluster().getSpec().getAutolock();
+        this.manager = NodeNames.get(invocation, "self");
+    }
+
+    public static Command command() {
+        return Command.of(
+                "add",
+                "[OPTIONS] [USER@]HOST[:PORT]...",
+                "Install Muster on hosts over ssh, and let them join",
+                NodeAdd::flags,
+                NodeAdd::run)
+                .arguments(1, Command.ANY);
+    }
+
+    private static Flags flags() {
+        return new Flags()
+                .text("advertise-addr", "Address for other nodes: IP, subnet or interface (default: the one that leads to the manager)")
+                .list("label", "Labels of the nodes: KEY=VALUE")
+                .text("package", "path", ".", "The package, or a directory with packages")
+                .text("role", "string", "worker", "worker or manager");
+    }
+
+    private static int run(Invocation invocation) {
+        List<Target> targets = invocation.operands().stream().map(Target::parse).distinct().toList();
+        var labels = Pairs.map(invocation.list("label"));
+        if (labels.containsKey("")) {
+            throw new CommandFailure("invalid --label: expected KEY=VALUE");
+        }
+        var plan = new AddPlan(
+                invocation.arguments().find("role").map(RoleCommands::role),
+                labels,
+                new AdvertiseAddress(invocation.text("advertise-addr")),
+                Packages.of(invocation),
+                invocation.call(NodeCalls.version(), VersionRequest.getDefaultInstance()));
+        var report = new Report(invocation.console(), targets.stream().map(Target::name).toList());
+        try (var nodes = new Nodes(invocation)) {
+            return new NodeAdd(invocation, plan, nodes, report).add(targets);
+        }
+    }
+
+    private int add(List<Target> targets) {
+        List<Work> all = decide(targets);
+        // Managers join on this thread, so one at a time.
+        List<Supplier<Attempt<Supplier<String>>>> started = Attempt.start(all, work -> work.step().then(step -> {
+            prepare(work.target(), step);
+            if (role == NodeRole.ROLE_MANAGER) {
+                return () -> finish(work.target(), step);
+            }
+            String result = finish(work.target(), step);
+            return () -> result;
+        }));
+        int status = 0;
+        for (int i = 0; i < all.size(); i++) {
+            String name = all.get(i).target().name();
+            switch (started.get(i).get().then(Supplier::get)) {
+                case Attempt.Done<String>(String text) -> report.result(name, text);
+                case Attempt.Failed<String>(String reason) -> {
+                    report.result(name, "not joined: " + reason);
+                    status = 1;
+                }
+            }
+        }
+        return status;
+    }
+
+    private List<Work> decide(List<Target> targets) {
+        List<Attempt<HostFacts>> found = Attempt.start(
+                        targets, target -> Attempt.of(() -> host(target).inspect(Nodes.managerIp(manager))))
+                .stream()
+                .map(Supplier::get)
+                .toList();
+        List<Node> known = nodes.all();
+        List<Work> all = new ArrayList<>();
+        for (int i = 0; i < targets.size(); i++) {
+            Attempt<Step> step = found.get(i).then(facts -> plan.decide(facts, known));
+            Optional<Work> namesake = all.stream().filter(earlier -> haveOneName(earlier.step(), step)).findFirst();
+            if (namesake.isEmpty()) {
+                all.add(new Work(targets.get(i), step));
+                continue;
+            }
+            Join join = joinOf(step).orElseThrow();
+            String other = namesake.get().target().name();
+            if (join.address().equals(joinOf(namesake.get().step()).orElseThrow().address())) {
+                report.warning(targets.get(i).name(), "this is the same host as " + other);
+            } else {
+                all.add(new Work(targets.get(i), step.then(_ -> {
+                    throw AddPlan.nameTaken(join.host(), other);
+                })));
+            }
+        }
+        return all;
+    }
+
+    private static boolean haveOneName(Attempt<Step> one, Attempt<Step> other) {
+        Optional<String> name = joinOf(one).map(join -> join.host().name());
+        return name.isPresent() && name.equals(joinOf(other).map(join -> join.host().name()));
+    }
+
+    private static Optional<Join> joinOf(Attempt<Step> step) {
+        return step instanceof Attempt.Done<Step>(Join join) ? Optional.of(join) : Optional.empty();
+    }
+
+    private void prepare(Target target, Step step) {
+        if (step instanceof Join join) {
+            HostFacts facts = join.host();
+            boolean runs = facts.daemon().isPresent() && (facts.installed().isEmpty() || facts.has("current-daemon"));
+            if (!join.install().isEmpty() || !runs) {
+                report.progress(target.name(), join.install().isEmpty() ? "starting musterd" : "installing");
+                host(target).install(join.install());
+            }
+        }
+    }
+
+    /** Returns the text for the host's line, once the node works. */
+    private String finish(Target target, Step step) {
+        return switch (step) {
+            case Member(Node node) -> {
+                boolean labelled = settle(target, node.getId());
+                yield "already a member, as " + Nodes.name(node) + (labelled ? "; labels added" : "");
+            }
+            case Join join -> {
+                join.warnings().forEach(warning -> report.warning(target.name(), warning));
+                settle(target, join(target, join.address()));
+                if (autolock && role == NodeRole.ROLE_MANAGER) {
+                    report.warning(target.name(), "autolock is on: after each restart it needs 'muster swarm unlock'");
+                }
+                HostFacts facts = join.host();
+                yield facts.system() + ", " + facts.architecture() + ": " + (join.install().isEmpty() ? "" : "installed, ")
+                        + "joined as " + facts.name();
+            }
+        };
+    }
+
+    /** Tests the ports and joins. Returns the id of the new node. */
+    private String join(Target target, String address) {
+        report.progress(target.name(), "testing the ports and joining");
+        try (Daemon daemon = host(target).daemon()) {
+            try (Daemon cluster = nodes.connect()) {
+                PortCheck.Findings ports = PortCheck.run(cluster, daemon, address, role);
+                ports.warnings().forEach(warning -> report.warning(target.name(), warning));
+                if (!ports.errors().isEmpty()) {
+                    throw new CommandFailure(String.join("\n", ports.errors()));
+                }
+            }
+            var request = JoinRequest.newBuilder()
+                    .setAdvertiseAddress(address)
+                    .addRemoteAddresses(manager.getManagerStatus().getAddress())
+                    .setToken(token)
+                    .build();
+            return daemon.call(NodeCalls.join(), request).getNodeId();
+        }
+    }
+
+    /** Adds the labels and waits until the node works. Returns whether it lacked labels. */
+    private boolean settle(Target target, String id) {
+        var present = nodes.get(id).getSpec().getAnnotations().getLabelsMap();
+        boolean lacking = !present.keySet().containsAll(plan.labels().keySet());
+        if (lacking) {
+            nodes.addLabels(id, plan.labels());
+        }
+        nodes.await(() -> Nodes.problem(nodes.get(id)));
+        NodeProblems.of(nodes.get(id)).forEach(problem -> report.warning(target.name(), problem));
+        return lacking;
+    }
+
+    private Host host(Target target) {
+        return new Host(Optional.of(target), invocation.console().nanos());
+    }
+}

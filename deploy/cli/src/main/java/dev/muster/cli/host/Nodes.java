@@ -1,0 +1,129 @@
+package dev.muster.cli.host;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetNodeRequest;
+import dev.muster.api.ListNodesRequest;
+import dev.muster.api.Node;
+import dev.muster.api.NodeRole;
+import dev.muster.api.NodeState;
+import dev.muster.api.Reachability;
+import dev.muster.api.UpdateNodeRequest;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.ReadModifyWrite;
+import dev.muster.cli.output.Words;
+import dev.muster.cli.transport.Daemon;
+import dev.muster.cli.transport.DaemonAddress;
+import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.cli.transport.UnreachableFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The cluster's nodes, as the manager that the command talks to knows them. Threads share its one connection. */
+final class Nodes implements AutoCloseable {
+
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration CALL_LIMIT = Duration.ofMinutes(1);
+
+    /** Enough for a manager to receive or read a large state, and for an election. */
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(5);
+
+    private final DaemonAddress address;
+    private final LongSupplier nanos;
+    private final Daemon shared;
+
+    Nodes(Invocation invocation) {
+        address = invocation.daemon().address();
+        nanos = invocation.console().nanos();
+        shared = connect();
+    }
+
+    /** Another connection to the manager, for one thread. */
+    Daemon connect() {
+        return new Daemon(() -> address, nanos, CALL_LIMIT);
+    }
+
+    synchronized List<Node> all() {
+        return shared.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
+                .getNodesList();
+    }
+
+    synchronized Node get(String id) {
+        return get(shared, id);
+    }
+
+    static Node get(Daemon manager, String id) {
+        return manager.call(ControlCalls.getNode(), GetNodeRequest.newBuilder().setId(id).build())
+                .getNode();
+    }
+
+    synchronized void addLabels(String id, Map<String, String> labels) {
+        ReadModifyWrite.make(() -> {
+            Node node = get(id);
+            var request = UpdateNodeRequest.newBuilder()
+                    .setId(id)
+                    .setVersion(node.getMeta().getVersion())
+                    .setSpec(node.getSpec());
+            request.getSpecBuilder().getAnnotationsBuilder().putAllLabels(labels);
+            return shared.call(ControlCalls.updateNode(), request.build());
+        });
+    }
+
+    /** Waits until there is no problem any more. Daemons may restart and managers may elect a leader meanwhile. */
+    void await(Supplier<Optional<String>> problem) {
+        long start = nanos.getAsLong();
+        for (Optional<String> last = ask(problem); last.isPresent(); last = ask(problem)) {
+            if (nanos.getAsLong() - start > WAIT_LIMIT.toNanos()) {
+                throw new CommandFailure("after " + WAIT_LIMIT.toMinutes() + " minutes: " + last.get());
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    private static Optional<String> ask(Supplier<Optional<String>> problem) {
+        try {
+            return problem.get();
+        } catch (DaemonFailure failure) {
+            if (!List.of("unavailable", "deadline_exceeded").contains(failure.code())) {
+                throw failure;
+            }
+            return Optional.of(failure.daemonMessage());
+        } catch (UnreachableFailure failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** Empty if the node is Ready and, if it is to be a manager, reachable. */
+    static Optional<String> problem(Node node) {
+        if (node.getStatus().getState() != NodeState.NODE_READY) {
+            return Optional.of(name(node) + " is " + Words.state(node.getStatus().getState()));
+        }
+        return isManager(node) && node.getManagerStatus().getReachability() != Reachability.REACHABILITY_REACHABLE
+                ? Optional.of("manager " + name(node) + " is not reachable")
+                : Optional.empty();
+    }
+
+    static boolean isManager(Node node) {
+        return node.getSpec().getRole() == NodeRole.ROLE_MANAGER || node.hasManagerStatus();
+    }
+
+    static String name(Node node) {
+        String name = node.getDescription().getHostname();
+        return name.isEmpty() ? node.getId() : name;
+    }
+
+    /** The IPv4 address at which other nodes reach a manager. */
+    static String managerIp(Node manager) {
+        return manager.getManagerStatus().getAddress().replaceFirst(":[0-9]+$", "");
+    }
+
+    @Override
+    public void close() {
+        shared.close();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.muster.cli.host;
+
+import dev.muster.cli.console.Console;
+import java.util.List;
+
+/** Prints a line for each host, at once. Several threads may use it. */
+final class Report {
+
+    private final Console console;
+    private final int width;
+
+    Report(Console console, List<String> names) {
+        this.console = console;
+        this.width = names.stream().mapToInt(String::length).max().orElse(0) + 3;
+    }
+
+    synchronized void result(String name, String text) {
+        console.print(line(name, text));
+        console.out().flush();
+    }
+
+    /** Says what takes long, if a person is watching. */
+    void progress(String name, String text) {
+        if (console.terminal().out()) {
+            result(name, text + " ...");
+        }
+    }
+
+    synchronized void warning(String name, String text) {
+        console.warn("WARNING: " + name + ": " + text);
+        console.err().flush();
+    }
+
+    private String line(String name, String text) {
+        return name + " ".repeat(width - name.length()) + text.replace("\n", "\n" + " ".repeat(width + 2));
+    }
+}
