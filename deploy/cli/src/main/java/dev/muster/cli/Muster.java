@@ -14,6 +14,7 @@ import dev.muster.cli.container.InspectCommand;
 import dev.muster.cli.context.ContextCommands;
 import dev.muster.cli.context.DaemonChoice;
 import dev.muster.cli.host.NodeAdd;
+import dev.muster.cli.host.NodeUpgrade;
 import dev.muster.cli.image.ImageCommands;
 import dev.muster.cli.network.NetworkCommands;
 import dev.muster.cli.node.NodeCommands;
@@ -78,6 +79,7 @@ public final class Muster {
     private static List<Command> nodeCommands() {
         List<Command> commands = new ArrayList<>(NodeCommands.commands());
         commands.addFirst(NodeAdd.command());
+        commands.add(NodeUpgrade.command());
         return commands;
     }
 

@@ -14,6 +14,7 @@ public final class Examples {
         muster node add --package ./packages --label zone=b --advertise-addr 10.0.0.0/24 admin@web-1 admin@web-2:2222
         muster node update --label-add type=database node-2
         muster node update --availability drain node-2
+        muster node upgrade --package ./packages --ssh-user admin
         muster secret create db_password ./password.txt
         muster secret update db_password ./new-password.txt
         muster config create web.conf ./nginx.conf

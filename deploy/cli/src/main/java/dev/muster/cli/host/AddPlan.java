@@ -36,8 +36,9 @@ record AddPlan(
 
     Step decide(HostFacts host, List<Node> nodes) {
         if (host.daemon().isEmpty() && host.has("membership")) {
-            throw new CommandFailure("it has the state of a cluster, but its daemon does not answer: start it ('systemctl"
-                    + " start musterd'), or delete that state with all volumes ('apt purge muster')");
+            throw new CommandFailure(
+                    "it has the state of a cluster, but its daemon does not answer: start it ('systemctl"
+                            + " start musterd'), or delete that state with all volumes ('apt purge muster')");
         }
         Optional<Node> member = host.daemon().flatMap(daemon -> member(daemon, nodes));
         if (member.isPresent()) {
@@ -64,7 +65,8 @@ record AddPlan(
             return Optional.empty();
         }
         if (daemon.getState() == LocalNodeState.LOCAL_LOCKED) {
-            throw new CommandFailure("it is a locked manager, of this cluster or another: run 'muster swarm unlock' there");
+            throw new CommandFailure(
+                    "it is a locked manager, of this cluster or another: run 'muster swarm unlock' there");
         }
         if (daemon.getNodeId().isEmpty()) {
             throw new CommandFailure("it is in a cluster, but cannot say in which: "
@@ -97,7 +99,8 @@ record AddPlan(
         });
         String address = host.daemon().orElseThrow().getNodeAddress();
         if (!advertise.given().isEmpty() && !advertise.of(host).equals(address)) {
-            throw new CommandFailure(member + "with the address " + address + ": for another, it must leave and join again");
+            throw new CommandFailure(
+                    member + "with the address " + address + ": for another, it must leave and join again");
         }
     }
 
@@ -127,12 +130,17 @@ record AddPlan(
     private List<Deb> install(HostFacts host) {
         String release = manager.getVersion();
         Optional<PackageVersion> installed = host.installed();
-        if (installed.isEmpty() && host.daemon().filter(one -> one.getServerVersion().equals(release)).isPresent()) {
+        if (installed.isEmpty()
+                && host.daemon()
+                        .filter(one -> one.getServerVersion().equals(release))
+                        .isPresent()) {
             return List.of();
         }
         List<Deb> offered = packages.fitting(host).stream()
                 .filter(deb -> deb.version().release().equals(release))
-                .filter(deb -> installed.filter(version -> version.isAfter(deb.version())).isEmpty())
+                .filter(deb -> installed
+                        .filter(version -> version.isAfter(deb.version()))
+                        .isEmpty())
                 .toList();
         Optional<Deb> best = offered.stream()
                 .filter(deb -> deb.version().isOfCommit(manager.getGitCommit()))

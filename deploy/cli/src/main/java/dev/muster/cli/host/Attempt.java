@@ -41,8 +41,8 @@ sealed interface Attempt<T> {
 
     /** Starts a step for each item, {@link #PARALLEL} at a time. Each supplier waits for its result. */
     static <I, T> List<Supplier<Attempt<T>>> start(List<I> items, Function<I, Attempt<T>> step) {
-        ExecutorService threads =
-                Executors.newFixedThreadPool(PARALLEL, Thread.ofPlatform().daemon().factory());
+        ExecutorService threads = Executors.newFixedThreadPool(
+                PARALLEL, Thread.ofPlatform().daemon().factory());
         try {
             return items.stream()
                     .map(item -> threads.submit(() -> step.apply(item)))

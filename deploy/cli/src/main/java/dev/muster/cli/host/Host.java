@@ -108,7 +108,8 @@ record Host(Optional<Target> target, LongSupplier nanos) {
                         + " must work without a question: use a key, and ssh-add if it has a passphrase";
             }
         }
-        if (said.lines().anyMatch(line -> line.matches("sudo.*(password|authentication|terminal|tty).*|.*sudo: not found"))) {
+        if (said.lines()
+                .anyMatch(line -> line.matches("sudo.*(password|authentication|terminal|tty).*|.*sudo: not found"))) {
             return "log in as root, or as a user who may use sudo without a password (" + said + ")";
         }
         String output = said.isEmpty() ? ended.out() : said;

@@ -57,24 +57,27 @@ public final class NodeAdd {
 
     public static Command command() {
         return Command.of(
-                "add",
-                "[OPTIONS] [USER@]HOST[:PORT]...",
-                "Install Muster on hosts over ssh, and let them join",
-                NodeAdd::flags,
-                NodeAdd::run)
+                        "add",
+                        "[OPTIONS] [USER@]HOST[:PORT]...",
+                        "Install Muster on hosts over ssh, and let them join",
+                        NodeAdd::flags,
+                        NodeAdd::run)
                 .arguments(1, Command.ANY);
     }
 
     private static Flags flags() {
         return new Flags()
-                .text("advertise-addr", "Address for other nodes: IP, subnet or interface (default: the one that leads to the manager)")
+                .text(
+                        "advertise-addr",
+                        "Address for other nodes: IP, subnet or interface (default: the one that leads to the manager)")
                 .list("label", "Labels of the nodes: KEY=VALUE")
                 .text("package", "path", ".", "The package, or a directory with packages")
                 .text("role", "string", "worker", "worker or manager");
     }
 
     private static int run(Invocation invocation) {
-        List<Target> targets = invocation.operands().stream().map(Target::parse).distinct().toList();
+        List<Target> targets =
+                invocation.operands().stream().map(Target::parse).distinct().toList();
         var labels = Pairs.map(invocation.list("label"));
         if (labels.containsKey("")) {
             throw new CommandFailure("invalid --label: expected KEY=VALUE");
@@ -85,7 +88,8 @@ public final class NodeAdd {
                 new AdvertiseAddress(invocation.text("advertise-addr")),
                 Packages.of(invocation),
                 invocation.call(NodeCalls.version(), VersionRequest.getDefaultInstance()));
-        var report = new Report(invocation.console(), targets.stream().map(Target::name).toList());
+        var report = new Report(
+                invocation.console(), targets.stream().map(Target::name).toList());
         try (var nodes = new Nodes(invocation)) {
             return new NodeAdd(invocation, plan, nodes, report).add(targets);
         }
@@ -94,14 +98,16 @@ public final class NodeAdd {
     private int add(List<Target> targets) {
         List<Work> all = decide(targets);
         // Managers join on this thread, so one at a time.
-        List<Supplier<Attempt<Supplier<String>>>> started = Attempt.start(all, work -> work.step().then(step -> {
-            prepare(work.target(), step);
-            if (role == NodeRole.ROLE_MANAGER) {
-                return () -> finish(work.target(), step);
-            }
-            String result = finish(work.target(), step);
-            return () -> result;
-        }));
+        List<Supplier<Attempt<Supplier<String>>>> started = Attempt.start(
+                all,
+                work -> work.step().then(step -> {
+                    prepare(work.target(), step);
+                    if (role == NodeRole.ROLE_MANAGER) {
+                        return () -> finish(work.target(), step);
+                    }
+                    String result = finish(work.target(), step);
+                    return () -> result;
+                }));
         int status = 0;
         for (int i = 0; i < all.size(); i++) {
             String name = all.get(i).target().name();
@@ -117,23 +123,26 @@ public final class NodeAdd {
     }
 
     private List<Work> decide(List<Target> targets) {
-        List<Attempt<HostFacts>> found = Attempt.start(
-                        targets, target -> Attempt.of(() -> host(target).inspect(Nodes.managerIp(manager))))
-                .stream()
-                .map(Supplier::get)
-                .toList();
+        List<Attempt<HostFacts>> found =
+                Attempt.start(targets, target -> Attempt.of(() -> host(target).inspect(Nodes.managerIp(manager))))
+                        .stream()
+                        .map(Supplier::get)
+                        .toList();
         List<Node> known = nodes.all();
         List<Work> all = new ArrayList<>();
         for (int i = 0; i < targets.size(); i++) {
             Attempt<Step> step = found.get(i).then(facts -> plan.decide(facts, known));
-            Optional<Work> namesake = all.stream().filter(earlier -> haveOneName(earlier.step(), step)).findFirst();
+            Optional<Work> namesake = all.stream()
+                    .filter(earlier -> haveOneName(earlier.step(), step))
+                    .findFirst();
             if (namesake.isEmpty()) {
                 all.add(new Work(targets.get(i), step));
                 continue;
             }
             Join join = joinOf(step).orElseThrow();
             String other = namesake.get().target().name();
-            if (join.address().equals(joinOf(namesake.get().step()).orElseThrow().address())) {
+            if (join.address()
+                    .equals(joinOf(namesake.get().step()).orElseThrow().address())) {
                 report.warning(targets.get(i).name(), "this is the same host as " + other);
             } else {
                 all.add(new Work(targets.get(i), step.then(_ -> {
@@ -146,7 +155,8 @@ public final class NodeAdd {
 
     private static boolean haveOneName(Attempt<Step> one, Attempt<Step> other) {
         Optional<String> name = joinOf(one).map(join -> join.host().name());
-        return name.isPresent() && name.equals(joinOf(other).map(join -> join.host().name()));
+        return name.isPresent()
+                && name.equals(joinOf(other).map(join -> join.host().name()));
     }
 
     private static Optional<Join> joinOf(Attempt<Step> step) {
@@ -178,8 +188,8 @@ public final class NodeAdd {
                     report.warning(target.name(), "autolock is on: after each restart it needs 'muster swarm unlock'");
                 }
                 HostFacts facts = join.host();
-                yield facts.system() + ", " + facts.architecture() + ": " + (join.install().isEmpty() ? "" : "installed, ")
-                        + "joined as " + facts.name();
+                yield facts.system() + ", " + facts.architecture() + ": "
+                        + (join.install().isEmpty() ? "" : "installed, ") + "joined as " + facts.name();
             }
         };
     }

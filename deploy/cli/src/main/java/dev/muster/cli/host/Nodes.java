@@ -17,10 +17,12 @@ import dev.muster.cli.transport.DaemonAddress;
 import dev.muster.cli.transport.DaemonFailure;
 import dev.muster.cli.transport.UnreachableFailure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -58,7 +60,9 @@ final class Nodes implements AutoCloseable {
     }
 
     static Node get(Daemon manager, String id) {
-        return manager.call(ControlCalls.getNode(), GetNodeRequest.newBuilder().setId(id).build())
+        return manager.call(
+                        ControlCalls.getNode(),
+                        GetNodeRequest.newBuilder().setId(id).build())
                 .getNode();
     }
 
@@ -85,6 +89,17 @@ final class Nodes implements AutoCloseable {
         }
     }
 
+    /** Waits until the nodes have no problem any more, and returns them. */
+    List<Node> awaitAll(Function<List<Node>, Optional<String>> problem) {
+        List<Node> last = new ArrayList<>();
+        await(() -> {
+            last.clear();
+            last.addAll(all());
+            return problem.apply(last);
+        });
+        return last;
+    }
+
     private static Optional<String> ask(Supplier<Optional<String>> problem) {
         try {
             return problem.get();
@@ -101,7 +116,8 @@ final class Nodes implements AutoCloseable {
     /** Empty if the node is Ready and, if it is to be a manager, reachable. */
     static Optional<String> problem(Node node) {
         if (node.getStatus().getState() != NodeState.NODE_READY) {
-            return Optional.of(name(node) + " is " + Words.state(node.getStatus().getState()));
+            return Optional.of(
+                    name(node) + " is " + Words.state(node.getStatus().getState()));
         }
         return isManager(node) && node.getManagerStatus().getReachability() != Reachability.REACHABILITY_REACHABLE
                 ? Optional.of("manager " + name(node) + " is not reachable")

@@ -40,24 +40,38 @@ record Packages(Path place, List<Deb> files) {
 
     /** With one file, {@code muster-docker} is looked for beside it. */
     static Packages of(Invocation invocation) {
-        Path place = invocation.console().directory().resolve(invocation.text("package")).normalize();
+        Path place = invocation
+                .console()
+                .directory()
+                .resolve(invocation.text("package"))
+                .normalize();
         if (!Files.exists(place)) {
             throw new CommandFailure("--package " + place + ": no such file or directory");
         }
         boolean directory = Files.isDirectory(place);
         if (!directory && Deb.of(place).filter(deb -> deb.name().equals(MAIN)).isEmpty()) {
-            throw new CommandFailure("--package " + place + ": the file's name must be muster_VERSION_ARCHITECTURE.deb");
+            throw new CommandFailure(
+                    "--package " + place + ": the file's name must be muster_VERSION_ARCHITECTURE.deb");
         }
         try (Stream<Path> all = Files.list(directory ? place : place.resolveSibling(""))) {
             return new Packages(
                     place,
                     all.sorted()
                             .flatMap(file -> Deb.of(file).stream())
-                            .filter(deb -> directory || deb.file().equals(place) || !deb.name().equals(MAIN))
+                            .filter(deb -> directory
+                                    || deb.file().equals(place)
+                                    || !deb.name().equals(MAIN))
                             .toList());
         } catch (IOException failure) {
             throw new CommandFailure("--package " + place + ": cannot read " + failure.getMessage());
         }
+    }
+
+    Optional<PackageVersion> newest() {
+        return files.stream()
+                .filter(deb -> deb.name().equals(MAIN))
+                .map(Deb::version)
+                .max(Comparator.naturalOrder());
     }
 
     /** The packages {@code muster} for the host's architecture, the newest first. */
@@ -71,7 +85,7 @@ record Packages(Path place, List<Deb> files) {
     static void requireApt(HostFacts host) {
         if (!host.has("apt") || !host.has("systemd")) {
             throw new CommandFailure(host.system() + " has no " + (host.has("apt") ? "running systemd" : "apt")
-                    + ": install Muster there from the archive and start musterd, then run this command again");
+                    + ": install Muster there from the archive, start musterd, then run this command again");
         }
     }
 

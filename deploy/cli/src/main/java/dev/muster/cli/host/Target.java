@@ -10,9 +10,11 @@ import java.util.regex.Pattern;
 /** Where ssh logs in. An empty user or port is left to ssh's settings, and the host may be an alias of theirs. */
 record Target(String user, String host, String port) {
 
+    static final String USER = "\\w[\\w.@-]*";
+
     /** No part begins with a dash or has characters of the shell: ssh passes the parts on to a ProxyCommand. */
     private static final Pattern FORM = Pattern.compile(
-            "(?:(\\w[\\w.@-]*)@)?(?:\\[([0-9a-fA-F:][\\w:.%]*)]|(\\w[\\w.+-]*))(?::([1-9][0-9]{0,4}))?");
+            "(?:(" + USER + ")@)?(?:\\[([0-9a-fA-F:][\\w:.%]*)]|(\\w[\\w.+-]*))(?::([1-9][0-9]{0,4}))?");
 
     private static final int MAX_PORT = 65535;
 
@@ -37,7 +39,8 @@ record Target(String user, String host, String port) {
     /** The command line that runs the words on the host. ssh asks nothing: it fails instead. */
     List<String> ssh(List<String> words) {
         List<String> line = new ArrayList<>(List.of("ssh", "-T"));
-        for (String option : List.of("BatchMode=yes", "ConnectTimeout=30", "ServerAliveInterval=20", "RemoteCommand=none")) {
+        for (String option :
+                List.of("BatchMode=yes", "ConnectTimeout=30", "ServerAliveInterval=20", "RemoteCommand=none")) {
             line.addAll(List.of("-o", option));
         }
         line.addAll(login());
