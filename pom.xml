@@ -69,6 +69,8 @@
         <muster.commit>unknown</muster.commit>
         <!-- The tags of the tests that `mvn verify` leaves out; the profile "all" includes them. -->
         <excludedGroups>kernel,slow,cluster</excludedGroups>
+        <!-- Most modules wait for the one before, so a module's test classes run in two JVMs. -->
+        <forkCount>2</forkCount>
     </properties>
 
     <dependencyManagement>
@@ -569,6 +571,7 @@
             </activation>
             <properties>
                 <excludedGroups />
+                <forkCount>1</forkCount>
             </properties>
         </profile>
     </profiles>
