@@ -55,6 +55,9 @@ build_with() {
     commit=$(commit_name)
     # The same commit gives the same jars, whenever it is built.
     time=$(commit_time)
+    # Maven's own libraries need these, or the JDK warns. They are not in .mvn/jvm.config, where an older JDK would refuse them
+    # before Maven can say which JDK the build needs.
+    local -x MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
     # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.
     (cd "$tree" && env --default-signal=INT,QUIT timeout --foreground 60m mvn -B -q "$@" -Dmuster.commit="$commit" \
         -Dproject.build.outputTimestamp="$(date -u -d "@$time" +%FT%TZ)" >&2) || {
