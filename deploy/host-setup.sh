@@ -1,5 +1,5 @@
 #!/bin/bash
-# Installs the missing Debian packages that Muster, its demo images and its test clusters need.
+# Installs what is missing to build Muster and to run its demo images and test clusters: a JDK, and the distribution's packages.
 #   host-setup.sh           what quickstart.sh needs
 #   host-setup.sh --tests   also what test.sh needs
 #   host-setup.sh --vm      also what vm-test.sh needs
@@ -26,6 +26,8 @@ wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox appar
     ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples)
 wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh)
 
+jdk_package=openjdk-$least_jdk-jdk-headless
+lists_are_new=
 policy=/usr/sbin/policy-rc.d
 lock=/run/lock/muster-host-setup.lock
 
@@ -64,15 +66,43 @@ disable_services() {
     done
 }
 
+# Once in a run.
+update_package_lists() {
+    local answer
+    if [ -n "$lists_are_new" ]; then return; fi
+    lists_are_new=yes
+    answer=$(apt-get update -qq 2>&1) || say "apt-get update failed, going on with the package lists that are there: ${answer##*$'\n'}"
+}
+
+distribution_has_jdk() {
+    command -v apt-get >/dev/null && update_package_lists && apt-get install --simulate "$jdk_package" >/dev/null 2>&1
+}
+
+# The scripts look for a JDK under /usr/lib/jvm, so a link there leads to this one.
+install_conda_jdk() {
+    local micromamba=${MAMBA_EXE:-micromamba} prefix=/opt/muster-jdk answer
+    command -v "$micromamba" >/dev/null || die "needs a JDK $least_jdk or newer, and this distribution has none. Install Temurin's:
+
+    mkdir -p /usr/lib/jvm
+    curl -fL https://api.adoptium.net/v3/binary/latest/$least_jdk/ga/linux/$(uname -m | sed s/x86_64/x64/)/jdk/hotspot/normal/eclipse | tar -xzC /usr/lib/jvm
+
+or set JAVA_HOME to one that you have (it is '${JAVA_HOME:-}'). Then run this again."
+    say "installing conda-forge's JDK $least_jdk in $prefix"
+    answer=$("$micromamba" create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "openjdk=$least_jdk" 2>&1) ||
+        die "micromamba could not install openjdk=$least_jdk: $(tail -5 <<<"$answer")"
+    mkdir -p /usr/lib/jvm
+    ln -sfn "$prefix/lib/jvm" "/usr/lib/jvm/conda-forge-$least_jdk"
+}
+
 install_packages() {
     local before log status=0
     command -v apt-get >/dev/null || die "needs $*, and there is no apt-get here to install them: install them by hand"
-    say "installing from Debian's packages: $*"
+    say "installing the distribution's packages: $*"
     before=$(installed_packages)
     log=$(mktemp)
     forbid_service_starts
     export DEBIAN_FRONTEND=noninteractive
-    apt-get update -qq >"$log" 2>&1 || say "apt-get update failed, going on with the package lists that are there: $(tail -1 "$log")"
+    update_package_lists
     apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=300 "$@" >"$log" 2>&1 || status=$?
     allow_service_starts
     trap - EXIT
@@ -109,7 +139,9 @@ mkdir -p "${lock%/*}"
 exec 9>"$lock"
 flock 9
 mapfile -t missing < <(missing_packages "${wanted[@]}")
+if ! usable_jdk >/dev/null && distribution_has_jdk; then missing+=("$jdk_package"); fi
 if [ "${#missing[@]}" -gt 0 ]; then install_packages "${missing[@]}"; fi
+if ! usable_jdk >/dev/null; then install_conda_jdk; fi
 if [ "${1:-}" = --tests ]; then install_node_packages; fi
 load_modules
 find_jdk

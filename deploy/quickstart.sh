@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the guide's stack on three hosts, starting from a bare Debian 12 machine.
+# Runs the guide's stack on three hosts, starting from a bare machine with Debian 12 or 13, or Ubuntu 24.04.
 #   quickstart.sh          install, build, make demo images and a registry, start one manager and two workers, deploy
 #                          deploy/examples/guide/docker-stack.yml, wait until it has converged, show it
 #   quickstart.sh --down   stop all of it and leave nothing behind (installed packages and the image cache stay)
@@ -171,8 +171,8 @@ EOF
 
 main() {
     local built='' i
-    find_jdk
     "$deploy/host-setup.sh"
+    find_jdk
     if needs_build; then built=yes; fi
     build_muster
     if [ -n "$was_there" ] && [ -n "$built" ]; then

@@ -12,11 +12,11 @@ is_jdk() {
     [ -x "$1/bin/javac" ] && [ "$(jdk_version "$1" || true)" -ge "$least_jdk" ] 2>/dev/null
 }
 
-# Exports JAVA_HOME: the caller's own if it is new enough, else the newest one under /usr/lib/jvm.
-find_jdk() {
+# Prints the caller's JAVA_HOME if it is new enough, else the newest JDK under /usr/lib/jvm. Fails if there is none.
+usable_jdk() {
     local home version best=0 found=
     if [ -n "${JAVA_HOME:-}" ] && is_jdk "$JAVA_HOME"; then
-        export JAVA_HOME
+        printf '%s\n' "$JAVA_HOME"
         return
     fi
     for home in /usr/lib/jvm/*/; do
@@ -27,7 +27,13 @@ find_jdk() {
             best=$version found=$home
         fi
     done
-    [ -n "$found" ] || die "needs a JDK $least_jdk or newer: JAVA_HOME is '${JAVA_HOME:-}' and none is under /usr/lib/jvm;" \
-        "unpack one there or set JAVA_HOME"
+    [ -n "$found" ] && printf '%s\n' "$found"
+}
+
+# Exports JAVA_HOME.
+find_jdk() {
+    local found
+    found=$(usable_jdk) || die "needs a JDK $least_jdk or newer: JAVA_HOME is '${JAVA_HOME:-}' and none is under /usr/lib/jvm;" \
+        "deploy/host-setup.sh installs one"
     export JAVA_HOME=$found
 }

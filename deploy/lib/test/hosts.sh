@@ -18,12 +18,16 @@ test_jdk() {
     /usr/lib/jvm/*) pass ;;
     *) fail "JAVA_HOME is too old, and none under /usr/lib/jvm is taken" ;;
     esac
+    # A machine without a JDK and without micromamba, whose distribution has no packages.
+    mkdir -p "$fake/lists/partial"
+    printf '%s "%s";\n' Dir::Etc::SourceList /dev/null Dir::Etc::SourceParts /dev/null Dir::State::status /dev/null \
+        Dir::State::lists "$fake/lists" Dir::Cache "$fake" >"$fake/apt.conf"
     # shellcheck disable=SC2016 # expanded in the namespace
-    answer=$(unshare --mount bash -c 'mount -t tmpfs none /usr/lib/jvm && JAVA_HOME=$1 exec "$2/quickstart.sh"' \
-        none "$fake/old" "$deploy" 2>&1 || true)
+    answer=$(JAVA_HOME=$fake/old MAMBA_EXE=$fake/none APT_CONFIG=$fake/apt.conf MUSTER_QUICKSTART_DIR=$fake/cluster \
+        unshare --mount bash -c 'mount -t tmpfs none /usr/lib/jvm && exec "$0"' "$deploy/quickstart.sh" 2>&1 || true)
     case $answer in
-    *"needs a JDK 25 or newer: JAVA_HOME is '$fake/old' and none is under /usr/lib/jvm"*) pass ;;
-    *) fail "quickstart.sh does not say that there is no JDK: $answer" ;;
+    *"needs a JDK 25 or newer"*"tar -xzC /usr/lib/jvm"*"(it is '$fake/old')"*) pass ;;
+    *) fail "quickstart.sh does not say how to get a JDK: $answer" ;;
     esac
     rm -rf "$fake"
 }
