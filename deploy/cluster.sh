@@ -1,9 +1,11 @@
 #!/bin/bash
 # Runs a cluster on one machine, to try, test and measure Muster. The hosts are namespaces; one more host, 'outside',
 # stands for the rest of the network. Several clusters can run at the same time.
-#   cluster.sh up --dir DIR [--managers N] [--workers M] [--bare | --no-swarm] [--no-images]
+#   cluster.sh up --dir DIR [--managers N] [--workers M] [--bare | --empty | --no-swarm] [--no-images]
 #                              start it (default: 1 manager, 2 workers); returns when every node is ready
 #                              --bare: hosts and outside only   --no-swarm: musterd on each host, no swarm
+#                              --empty: hosts like new servers, each with its own files, systemd and sshd, and without
+#                              Muster or a JDK. root and the user 'deploy' (with sudo) can log in from host to host
 #                              --no-images: leave the registry empty
 #   cluster.sh down --dir DIR  stop it and remove everything that it created, including DIR
 #   cluster.sh start I         start host I if it is off, and musterd on it if that is not running
@@ -21,14 +23,15 @@
 # All commands take --dir DIR (default: $MUSTER_CLUSTER_DIR). Node i has DIR/node-i/muster.sock, docker.sock and log.
 # Node 1 is the first manager, and managers come before workers. If DIR/musterd.options exists, its first line adds
 # options to every musterd that is started later. With MUSTER_PACKAGE=ROOT set for `up`, the hosts use the Debian
-# package that is unpacked in ROOT instead of this build, and have no JDK.
+# package that is unpacked in ROOT instead of this build, and have no JDK. On empty hosts, systemd runs musterd once
+# you install the package, with the host's own settings. They share only DIR with this machine.
 
 # shellcheck disable=SC2154 # the sourced files set some variables
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 lib=$deploy/lib
-for part in say jdk cgroups hosts underlay outside swarm; do
+for part in say jdk cgroups hosts underlay outside swarm empty; do
     # shellcheck source=/dev/null
     . "$lib/$part.sh"
 done
@@ -91,8 +94,10 @@ power_on() {
     # A machine that boots has no cgroups from before.
     cgroup_remove "$(host_cgroup "node-$1")"
     host_files "node-$1"
-    host_boot "node-$1"
+    mkdir -p "$dir/node-$1"
+    host_boot "node-$1" ${empty:+"$(host_cgroup "node-$1")"}
     underlay_plug "$1"
+    if [ -n "$empty" ]; then systemd_await "$1"; fi
 }
 
 power_off() {
@@ -106,8 +111,9 @@ record_cluster() {
     local number
     mkdir -p "$dir"
     if [ -s "$dir/cluster.env" ]; then
-        local m=$managers w=$workers
+        local m=$managers w=$workers e=$empty
         load_cluster
+        if [ "$e" != "$empty" ]; then die "$dir has a cluster that was started ${empty:+with}${e:+without} --empty; 'down' it first"; fi
         if [ -n "$shape_given" ] && [ "$m/$w" != "$managers/$workers" ]; then
             die "$dir has a cluster of $managers managers and $workers workers; 'down' it first for another shape"
         fi
@@ -115,7 +121,8 @@ record_cluster() {
     fi
     number=$(take_subnet)
     net=10.99.$number
-    printf 'net=%s\nmanagers=%d\nworkers=%d\npackage=%s\n' "$net" "$managers" "$workers" "$package" >"$dir/cluster.env.new"
+    printf 'net=%s\nmanagers=%d\nworkers=%d\npackage=%s\nempty=%s\n' "$net" "$managers" "$workers" "$package" "$empty" \
+        >"$dir/cluster.env.new"
     mv "$dir/cluster.env.new" "$dir/cluster.env"
 }
 
@@ -125,7 +132,9 @@ up() {
     find_jdk
     use_package "$package"
     if [ "$until" != bare ]; then need_daemon; fi
+    if [ -n "$empty" ]; then need_empty_hosts; fi
     record_cluster
+    if [ -n "$empty" ]; then make_ssh_keys; fi
     step "outside: CA, registry, web server, DNS server"
     outside_up
     step "hosts: $(number_of_nodes)"
@@ -181,6 +190,7 @@ cgroup_thaw_all() {
 
 start() {
     power_on "$1"
+    if [ -n "$empty" ]; then systemd_daemon start "$1"; return; fi
     need_daemon
     find_jdk
     if ! daemon_answers "$1"; then daemon_spawn "$1"; fi
@@ -188,10 +198,16 @@ start() {
 }
 
 stop() {
+    if [ -n "$empty" ]; then systemd_daemon stop "$1"; return; fi
     # shellcheck disable=SC2016 # expanded inside the host
     host_run "node-$1" bash -c 'pid=$(cat "$1" 2>/dev/null) && kill "$pid" 2>/dev/null || exit 0
         for _ in $(seq 600); do [ -e "/proc/$pid" ] || exit 0; sleep 0.1; done; exit 1' stop "$(daemon_pidfile "$1")" ||
         die "musterd on node-$1 did not end within a minute of SIGTERM"
+}
+
+kill_daemon() {
+    [ -z "$empty" ] || die "systemd would start musterd again at once: use 'stop' or 'poweroff' on an empty host"
+    host_kill "node-$1" "$(daemon_pidfile "$1")"
 }
 
 pause() {
@@ -233,6 +249,7 @@ enter() {
     if [ "$where" = outside ]; then host_enter outside "$@"; fi
     need_node "$where"
     need_host "node-$where"
+    if [ -n "$empty" ]; then empty_enter "$where" "$@"; fi
     export MUSTER_HOST=unix://$dir/node-$where/muster.sock DOCKER_HOST=unix://$dir/node-$where/docker.sock
     host_enter "node-$where" "$@"
 }
@@ -270,7 +287,7 @@ EOF
 [ $# -gt 0 ] || usage
 command=$1
 shift
-dir=${MUSTER_CLUSTER_DIR:-} managers=1 workers=2 shape_given='' until=swarm images=yes arguments=()
+dir=${MUSTER_CLUSTER_DIR:-} managers=1 workers=2 shape_given='' until=swarm images=yes empty='' arguments=()
 package=${MUSTER_PACKAGE:+$(realpath "$MUSTER_PACKAGE")}
 while [ $# -gt 0 ]; do
     case $1 in
@@ -279,6 +296,7 @@ while [ $# -gt 0 ]; do
     --managers) managers=${2:?--managers needs a number} shape_given=1; shift ;;
     --workers) workers=${2:?--workers needs a number} shape_given=1; shift ;;
     --bare) until=bare ;;
+    --empty) until=bare empty=yes ;;
     --no-swarm) until=daemons ;;
     --no-images) images=no ;;
     --) shift; arguments+=("$@"); break ;;
@@ -294,6 +312,7 @@ done
 case $managers in '' | *[!0-9]* | 0) die "--managers must be a number above 0, not '$managers'" ;; esac
 case $workers in '' | *[!0-9]*) die "--workers must be a number, not '$workers'" ;; esac
 [ $((managers + workers)) -le 99 ] || die "at most 99 hosts, not $((managers + workers))"
+if [ "$command" = up ] && [ -n "$empty" ] && [ "$until$package" != bare ]; then die "--empty goes with neither --no-swarm nor MUSTER_PACKAGE"; fi
 check_dir
 
 case $command in
@@ -303,7 +322,7 @@ start | stop | kill | poweroff | pause | resume | partition | mute | deafen)
     load_cluster
     need_node "${arguments[0]:-}"
     case $command in
-    kill) host_kill "node-${arguments[0]}" "$(daemon_pidfile "${arguments[0]}")" ;;
+    kill) kill_daemon "${arguments[0]}" ;;
     poweroff) power_off "${arguments[0]}" ;;
     partition) cut_host underlay_cut "${arguments[@]}" ;;
     mute | deafen) cut_host "underlay_$command" "${arguments[@]}" ;;

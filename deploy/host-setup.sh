@@ -20,7 +20,7 @@ wanted=(
     wireguard-tools:wg wireguard-go:wireguard-go
 )
 wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox apparmor:apparmor_parser shellcheck:shellcheck iputils-ping:ping zsh:zsh
-    binutils:strip lintian:lintian openssh-server:sshd python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
+    binutils:strip lintian:lintian openssh-server:sshd sudo:sudo python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
     mypy:mypy pylint:pylint nodejs:node npm:npm chromium:chromium prometheus:promtool prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
     ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples)

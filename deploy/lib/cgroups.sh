@@ -19,6 +19,17 @@ cgroup_join() {
     done
 }
 
+# cgroup_delegate ROOT GROUP LEAF: makes GROUP/LEAF in one hierarchy, with all that an init needs to manage it.
+cgroup_delegate() {
+    local file
+    mkdir -p "$1/$2/$3"
+    if [ -e "$1/cgroup.controllers" ]; then
+        sed -E 's/[^ ]+/+&/g' "$1/$2/cgroup.controllers" >"$1/$2/cgroup.subtree_control"
+    elif [ -e "$1/cpuset.cpus" ]; then
+        for file in {"$2","$2/$3"}/cpuset.{cpus,mems}; do cat "$1/${file##*/}" >"$1/$file"; done
+    fi
+}
+
 # cgroup_freeze GROUP yes|no
 cgroup_freeze() {
     local root done_in=

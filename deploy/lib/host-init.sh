@@ -2,9 +2,9 @@
 # The init of one host of a test cluster: `host-init.sh DIR NAME` as process 1 of new net, mount, uts and pid
 # namespaces. Gives the host its own /proc, /sys, /run and names, writes DIR/init.pid when it is up, then reaps orphaned
 # processes. Killing it kills the host: the kernel ends every process of its pid namespace, and the other namespaces
-# with them.
+# with them. With `DIR NAME CGROUP` the host is an empty one (see empty-init.sh), and systemd takes over as process 1.
 set -euo pipefail
-dir=$1 name=$2
+dir=$1 name=$2 group=${3:-}
 
 # /proc is still the caller's, so this is the process id as seen from the machine.
 read -r pid _ </proc/self/stat
@@ -53,21 +53,35 @@ install_package() {
     if [ -d /usr/lib/jvm ]; then mount -t tmpfs -o ro none /usr/lib/jvm; fi
 }
 
-fresh_run
-fresh_sys
-if [ -n "${MUSTER_PACKAGE:-}" ]; then install_package "$MUSTER_PACKAGE"; fi
-own_file "$dir/resolv.conf" /etc/resolv.conf
-own_file "$dir/hosts" /etc/hosts
-if [ -e /etc/hostname ]; then
-    printf '%s\n' "$name" >/run/hostname
-    mount --bind /run/hostname /etc/hostname
+share_root() {
+    fresh_run
+    fresh_sys
+    if [ -n "${MUSTER_PACKAGE:-}" ]; then install_package "$MUSTER_PACKAGE"; fi
+    own_file "$dir/resolv.conf" /etc/resolv.conf
+    own_file "$dir/hosts" /etc/hosts
+    if [ -e /etc/hostname ]; then
+        printf '%s\n' "$name" >/run/hostname
+        mount --bind /run/hostname /etc/hostname
+    fi
+    printf 1 >/proc/sys/net/ipv4/ip_forward
+}
+
+if [ -n "$group" ]; then
+    for part in cgroups empty-init; do
+        # shellcheck source=/dev/null
+        . "${0%/*}/$part.sh"
+    done
+    become_empty_host
+else
+    share_root
 fi
 hostname "$name"
 ip link set lo up
-printf 1 >/proc/sys/net/ipv4/ip_forward
 
 printf '%s\n' "$pid" >"$dir/init.pid.new"
 mv "$dir/init.pid.new" "$dir/init.pid"
+
+if [ -n "$group" ]; then run_systemd; fi
 
 # bash reaps every child that ends, its own or adopted, while it waits.
 while :; do

@@ -5,10 +5,13 @@
 host_cgroup() { printf 'muster-%s-%s\n' "$tag" "${1#node-}"; }
 
 # is_init PROCESS DIRECTORY: whether it is the init of a host whose directory matches the pattern. Its parent, unshare, has the
-# same arguments and counts too.
+# same arguments and counts too. systemd has other arguments, and is known by that parent.
 is_init() {
-    local arguments=() argument script=
+    local arguments=() argument script='' parent
     { mapfile -d '' arguments <"/proc/$1/cmdline"; } 2>/dev/null || return 1
+    if [[ ${arguments[*]} == *systemd\ --unit=* ]]; then
+        { read -r _ _ _ parent _ <"/proc/$1/stat" && mapfile -d '' arguments <"/proc/$parent/cmdline"; } 2>/dev/null || return 1
+    fi
     for argument in ${arguments[@]+"${arguments[@]}"}; do
         # shellcheck disable=SC2053 # a pattern
         if [ -n "$script" ] && [[ $argument == $2 ]]; then return 0; fi
@@ -32,13 +35,14 @@ need_host() {
     host_is_up "$1" || die "$1 is off: 'cluster.sh start ${1#node-} --dir $dir' starts it"
 }
 
+# host_boot NAME [CGROUP]: with CGROUP, an empty host.
 host_boot() {
     local name=$1
     mkdir -p "$dir/hosts/$name"
     rm -f "$dir/hosts/$name/init.pid"
     (
         cgroup_join "$(host_cgroup "$name")"
-        exec setsid -f unshare --net --mount --uts --pid --fork -- bash "$lib/host-init.sh" "$dir/hosts/$name" "$name" \
+        exec setsid -f unshare --net --mount --uts --pid --fork -- bash "$lib/host-init.sh" "$dir/hosts/$name" "$@" \
             </dev/null >>"$dir/hosts/$name/init.log" 2>&1
     )
     wait_until 20 host_is_up "$name" || die "$name did not boot: $(tail -3 "$dir/hosts/$name/init.log")"

@@ -38,6 +38,7 @@ final class ClusterRelay implements AutoCloseable {
                     && shape.workers() == other.workers()
                     && shape.images() == other.images()
                     && other.swarm()
+                    && !other.empty()
                     && other.daemons().isEmpty();
         }
     }

@@ -31,6 +31,12 @@ public @interface OnCluster {
     /** Whether the hosts form a swarm before the first step; otherwise each only runs a daemon. */
     boolean swarm() default true;
 
+    /**
+     * Whether the hosts are like new servers, with systemd and sshd and without Muster: see {@code cluster.sh up
+     * --empty}. The steps install it. Such hosts take no {@link #daemons} and are not handed on.
+     */
+    boolean empty() default false;
+
     /** Whether there are images: without them a cluster is up sooner, but runs no containers. */
     boolean images() default true;
 

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -22,20 +23,27 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(8);
     private static final Duration COMMAND = Duration.ofMinutes(3);
     private static final String OUTSIDE = "outside";
-    private static final String SYSTEM_PATH = ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:";
+    private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private final Path dir;
+    private final boolean empty;
     private final Map<String, String> environment = new HashMap<>();
 
-    private TestCluster(Path dir) {
+    private TestCluster(Path dir, boolean empty) {
         this.dir = dir;
+        this.empty = empty;
     }
 
     /** Starts a cluster and returns when every node is ready, or, without a swarm, when every daemon answers. */
     static TestCluster up(OnCluster shape) {
         List<String> options =
                 new ArrayList<>(List.of("--managers", "" + shape.managers(), "--workers", "" + shape.workers()));
-        if (!shape.swarm()) {
+        if (shape.empty()) {
+            if (shape.handsOn() || !shape.daemons().isEmpty()) {
+                throw new IllegalArgumentException("empty hosts take neither handsOn nor daemons");
+            }
+            options.add("--empty");
+        } else if (!shape.swarm()) {
             options.add("--no-swarm");
         }
         if (!shape.images()) {
@@ -59,9 +67,12 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private static TestCluster start(String daemons, String... options) {
-        StartupCache.make();
+        boolean empty = List.of(options).contains("--empty");
+        if (!empty) {
+            StartupCache.make();
+        }
         try {
-            TestCluster cluster = new TestCluster(Files.createTempDirectory(Path.of("/tmp"), "mu"));
+            TestCluster cluster = new TestCluster(Files.createTempDirectory(Path.of("/tmp"), "mu"), empty);
             if (!daemons.isEmpty()) {
                 Files.writeString(cluster.daemonOptions(), daemons);
             }
@@ -90,6 +101,22 @@ public final class TestCluster implements AutoCloseable {
             }
         }
         return here;
+    }
+
+    /** The package that {@code deploy/dist/build.sh} has made for this machine. */
+    public static Path debianPackage() {
+        Path built = repository().resolve("deploy/dist/target");
+        String architecture = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
+        try (var found = Files.newDirectoryStream(built, "muster_*_" + architecture + ".deb")) {
+            return found.iterator().next();
+        } catch (IOException | NoSuchElementException e) {
+            throw new AssertionError(built + " has no package: run deploy/dist/build.sh first", e);
+        }
+    }
+
+    /** Where this machine finds the file that has the given absolute path on a running host. */
+    public Path file(int host, String path) {
+        return Path.of("/proc", init("node-" + host), "root", path);
     }
 
     /** The log of each host's daemon, by host. */
@@ -205,8 +232,15 @@ public final class TestCluster implements AutoCloseable {
     private List<String> words(String where, String... command) {
         String host = where.equals(OUTSIDE) ? where : "node-" + where;
         List<String> words = new ArrayList<>(List.of("nsenter", "--target", init(host), "--net", "--mount", "--uts"));
+        if (empty && !where.equals(OUTSIDE)) {
+            words.addAll(
+                    List.of("--pid", "--wdns=/root", "--", "env", "-i", "HOME=/root", "USER=root", "LANG=C.UTF-8"));
+            words.add("PATH=" + SYSTEM_PATH);
+            words.addAll(List.of(command));
+            return words;
+        }
         words.addAll(List.of("--pid", "--wdns=" + Path.of("").toAbsolutePath(), "--", "env"));
-        words.add("PATH=" + repository().resolve("deploy/bin") + SYSTEM_PATH + System.getenv("PATH"));
+        words.add("PATH=" + repository().resolve("deploy/bin") + ":" + SYSTEM_PATH + ":" + System.getenv("PATH"));
         words.add("JAVA_HOME=" + System.getProperty("java.home"));
         words.add("DOCKER_CONFIG=" + dir.resolve("client"));
         if (!where.equals(OUTSIDE)) {
