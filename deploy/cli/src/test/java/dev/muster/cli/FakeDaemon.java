@@ -48,6 +48,7 @@ public final class FakeDaemon implements AutoCloseable {
     private final Path directory;
     private final ServerSocketChannel server;
     private final Map<String, Function<Request, byte[]>> answers = new ConcurrentHashMap<>();
+    private final List<String> upgraded = new CopyOnWriteArrayList<>();
     private final List<Request> requests = new CopyOnWriteArrayList<>();
 
     private FakeDaemon(Path directory, ServerSocketChannel server) {
@@ -108,6 +109,12 @@ public final class FakeDaemon implements AutoCloseable {
                 request -> ok(
                         "application/proto",
                         answer.apply(request.read(call.requests())).toByteArray()));
+    }
+
+    /** Answers with these bytes, and keeps the connection open until the client sends more or goes. */
+    public FakeDaemon upgrade(Call<?, ?> call, byte[] answer) {
+        upgraded.add(call.path());
+        return raw(call, _ -> answer);
     }
 
     public FakeDaemon json(String path, String json) {
@@ -228,6 +235,9 @@ public final class FakeDaemon implements AutoCloseable {
             ByteBuffer left = ByteBuffer.wrap(response);
             while (left.hasRemaining()) {
                 client.write(left);
+            }
+            if (upgraded.contains(request.path())) {
+                client.read(ByteBuffer.allocate(1024));
             }
         } catch (IOException _) {
             // The client went away: its test will report what is missing.

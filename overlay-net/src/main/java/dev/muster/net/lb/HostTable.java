@@ -27,7 +27,7 @@ import java.util.TreeSet;
 public final class HostTable {
     private HostTable() {}
 
-    /** The target of a host-mode port, or a closed endpoint. */
+    /** An address with a port: the target of a host-mode port or of a probe, or a closed endpoint. */
     public record Target(Ipv4 address, int port) {
         private String text() {
             return address + " . " + port;
@@ -148,7 +148,7 @@ public final class HostTable {
     /**
      * A container's packet for 127.0.0.0/8 must not pass, although route_localnet is on. A sender that reaches the
      * tunnel port would be on every network. So only the cluster's hosts may send to it, and containers may not,
-     * because their packets carry their host's address.
+     * because their packets carry their host's address. The probes of a port check go on to its {@link PortProbeTable}.
      *
      * <p>All packets of the tunnels pass these chains, so each hook has one chain, which they leave early.
      */
@@ -171,12 +171,13 @@ public final class HostTable {
                 type filter hook input priority filter - 10; policy accept;
                 iifname "%4$s" jump intruding
                 udp dport %3$d ip saddr @peers accept
+                udp dport %3$d %5$s accept
                 udp dport %3$d drop
                 iifname "%2$s" ip daddr . tcp dport @closed goto refused
                 goto refusing
               }
             }
-            """.formatted(name, frame.egressLink, frame.tunnelPort, frame.ingressLink);
+            """.formatted(name, frame.egressLink, frame.tunnelPort, frame.ingressLink, PortProbeTable.EXPECTED);
     }
 
     /** Exempts the tunnels' packets from connection tracking, which none of our rules needs for them. */

@@ -73,6 +73,15 @@ public final class ControlCalls {
         return call("RemoveNode", ADMIN, NODE, RemoveNodeRequest.parser(), RemoveNodeResponse.parser());
     }
 
+    /** Lets nodes test the ports between themselves and a host that runs {@link NodeCalls#probeCluster}. */
+    public static Call<ProbeNewHostRequest, ProbeNewHostResponse> probeNewHost() {
+        return call(
+                "ProbeNewHost",
+                Rule.of(ADMIN, "ProbeNewHost", OBJECT).recording(OUTCOME),
+                ProbeNewHostRequest.parser(),
+                ProbeNewHostResponse.parser());
+    }
+
     public static Call<CreateServiceRequest, CreateServiceResponse> createService() {
         return call("CreateService", OPERATOR, SERVICE, CreateServiceRequest.parser(), CreateServiceResponse.parser());
     }

@@ -30,6 +30,15 @@ public final class NodeCalls {
         return call("Join", ADMIN, OBJECT, JoinRequest.parser(), JoinResponse.parser());
     }
 
+    /** Tests the ports between this host, which is in no cluster, and the nodes of one. Bidirectional. */
+    public static Call<ProbeClusterRequest, ProbeClusterResponse> probeCluster() {
+        return call(
+                "ProbeCluster",
+                Rule.of(ADMIN, "ProbeCluster", OBJECT).recording(REQUEST),
+                ProbeClusterRequest.parser(),
+                ProbeClusterResponse.parser());
+    }
+
     public static Call<LeaveRequest, LeaveResponse> leave() {
         return call("Leave", ADMIN, OBJECT, LeaveRequest.parser(), LeaveResponse.parser());
     }

@@ -88,6 +88,7 @@ public final class Agent implements AutoCloseable {
         calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
         calls.addUnary(NodeCall.LIST_VOLUMES, volumeAnswers::list);
         calls.addUnary(NodeCall.REMOVE_VOLUME, volumeAnswers::remove);
+        calls.addUnary(NodeCall.PROBE_PORTS, new PortAnswers()::probe);
     }
 
     /** Forwards every task status to the managers. */

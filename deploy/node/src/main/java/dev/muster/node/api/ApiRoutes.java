@@ -50,9 +50,11 @@ final class ApiRoutes {
     static Router of(Access access, Host host, ClusterPart part, Supplier<String> remote) {
         Router router = new Router(new CountedAccess(access, host.meters()));
         NodeControl node = new NodeControl(host, part, remote);
+        var probes = new ClusterProbes(host, part);
         new RpcRoutes(router)
                 .unary(NodeCalls.init(), node::init)
                 .unary(NodeCalls.join(), node::join)
+                .conversation(NodeCalls.probeCluster(), (_, request) -> probes.open(request))
                 .unary(NodeCalls.leave(), node::leave)
                 .unary(NodeCalls.unlock(), node::unlock)
                 .serverStreaming(NodeCalls.backup(), (_, _, responses) -> node.backup(responses))

@@ -3,6 +3,7 @@ package dev.muster.manager.control;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.container.ContainerCalls;
 import dev.muster.manager.control.container.Execs;
+import dev.muster.manager.control.container.PortProbes;
 import dev.muster.manager.control.container.Volumes;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
@@ -47,6 +48,7 @@ public record Control(
         Configs configs,
         Networks networks,
         Volumes volumes,
+        PortProbes ports,
         Stacks stacks,
         Logs logs,
         Execs execs,
@@ -85,6 +87,7 @@ public record Control(
                 new Configs(transactions, clock, random),
                 new Networks(transactions, random),
                 new Volumes(transactions, nodes),
+                new PortProbes(transactions, nodes),
                 new Stacks(transactions, pins, clock, random),
                 new Logs(transactions, logs),
                 new Execs(transactions, nodes),

@@ -42,6 +42,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.listNodes(), (control, q) -> control.nodes().list(q));
         on(ControlCalls.updateNode(), (control, q) -> control.nodes().update(q));
         on(ControlCalls.removeNode(), (control, q) -> control.nodes().remove(q));
+        on(ControlCalls.probeNewHost(), (control, q) -> control.ports().probe(q));
         on(ControlCalls.createService(), (control, q) -> control.services().create(q));
         on(ControlCalls.getService(), (control, q) -> control.services().get(q));
         on(ControlCalls.listServices(), (control, q) -> control.services().list(q));

@@ -9,6 +9,8 @@ import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.ListVolumesResponse;
+import dev.muster.api.PortProbeSpec;
+import dev.muster.api.PortReport;
 import dev.muster.api.RelayInput;
 import dev.muster.api.RelayOutput;
 import dev.muster.api.RemoveVolumeRequest;
@@ -35,4 +37,8 @@ public record NodeCall<Q extends MessageLite, I extends MessageLite, O extends M
 
     public static final NodeCall<RemoveVolumeRequest, Empty, RemoveVolumeResponse> REMOVE_VOLUME =
             new NodeCall<>("RemoveVolume", RemoveVolumeRequest.parser(), Empty.parser(), RemoveVolumeResponse.parser());
+
+    /** Tests the ports between the node and a host that is about to join. */
+    public static final NodeCall<PortProbeSpec, Empty, PortReport> PROBE_PORTS =
+            new NodeCall<>("ProbePorts", PortProbeSpec.parser(), Empty.parser(), PortReport.parser());
 }

@@ -10,23 +10,15 @@ import dev.muster.api.ListVolumesResponse;
 import dev.muster.api.Node;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.api.RemoveVolumeResponse;
-import dev.muster.api.channel.CallFailure;
 import dev.muster.api.channel.NodeCall;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
-import dev.muster.rpc.Conversation;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Volumes on the disks of nodes. Each request is forwarded to the node. */
 public final class Volumes {
@@ -94,44 +86,13 @@ public final class Volumes {
                     RpcCode.RESOURCE_EXHAUSTED, "this manager asks for " + MAX + " volumes already: try again");
         }
         try (var conversation = nodes.open(node.getId(), call, request)) {
-            return await(name(node), conversation)
+            return NodeAnswer.await(name(node), conversation, TIMEOUT)
                     .orElseThrow(() -> ControlFailure.unimplemented(
                             "node " + name(node) + " runs an earlier version, which cannot be asked for its volumes"));
         } catch (RpcFailure e) {
             throw new ControlFailure(e.code(), e.text());
         } finally {
             permits.release();
-        }
-    }
-
-    /** Empty if the node ends the call without a response. */
-    private static <R> Optional<R> await(String node, Conversation<Empty, R> conversation) {
-        var heard = new CompletableFuture<Optional<R>>();
-        // The thread ends with the conversation.
-        Thread.ofVirtual().name("volumes").start(() -> {
-            try {
-                heard.complete(conversation.next());
-            } catch (IOException e) {
-                heard.completeExceptionally(e);
-            }
-        });
-        try {
-            return heard.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof CallFailure failure) {
-                throw new ControlFailure(failure.code(), failure.text());
-            }
-            throw ControlFailure.unavailable("node " + node + " broke off: "
-                    + Optional.ofNullable(e.getCause())
-                            .map(Throwable::getMessage)
-                            .orElse(""));
-        } catch (TimeoutException e) {
-            throw new ControlFailure(
-                    RpcCode.DEADLINE_EXCEEDED,
-                    "node " + node + " has not answered for " + TIMEOUT.toSeconds() + " s: it may still do it");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ControlFailure.unavailable("node " + node + " was not waited for");
         }
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The calls that a node carries out: commands in containers, requests for containers, volumes.
+ * The calls that a node carries out: commands in containers, requests for containers, volumes, port checks.
  *
  * <p>Start reading at {@code Execs}.
  */

@@ -1,0 +1,50 @@
+package dev.muster.manager.control.container;
+
+import com.google.protobuf.Empty;
+import dev.muster.api.channel.CallFailure;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.rpc.Conversation;
+import dev.muster.rpc.RpcCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Waits for the one response of a call to a node. */
+final class NodeAnswer {
+    private NodeAnswer() {}
+
+    /** Empty if the node ends the call without a response. Throws {@link ControlFailure} if the call fails. */
+    static <R> Optional<R> await(String node, Conversation<Empty, R> conversation, Duration timeout) {
+        var heard = new CompletableFuture<Optional<R>>();
+        // The thread ends with the conversation.
+        Thread.ofVirtual().name("node-answer").start(() -> {
+            try {
+                heard.complete(conversation.next());
+            } catch (IOException e) {
+                heard.completeExceptionally(e);
+            }
+        });
+        try {
+            return heard.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof CallFailure failure) {
+                throw new ControlFailure(failure.code(), failure.text());
+            }
+            throw ControlFailure.unavailable("node " + node + " broke off: "
+                    + Optional.ofNullable(e.getCause())
+                            .map(Throwable::getMessage)
+                            .orElse(""));
+        } catch (TimeoutException e) {
+            throw new ControlFailure(
+                    RpcCode.DEADLINE_EXCEEDED,
+                    "node " + node + " has not answered for " + timeout.toSeconds() + " s: it may still do it");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ControlFailure.unavailable("node " + node + " was not waited for");
+        }
+    }
+}
