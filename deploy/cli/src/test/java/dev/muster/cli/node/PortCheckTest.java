@@ -39,7 +39,8 @@ class PortCheckTest {
     private final FakeDaemon manager = FakeDaemon.start();
     private final FakeDaemon host = FakeDaemon.start();
     private final List<Node> nodes = new ArrayList<>(List.of(node(1, "NODE_READY", """
-                role: ROLE_MANAGER manager_status { address: "192.0.2.1:2377" raft_address: "192.0.2.1:2378" }"""), node(2, "NODE_READY", "")));
+                role: ROLE_MANAGER manager_status {
+                  address: "192.0.2.1:2377" raft_address: "192.0.2.1:2378" reachability: REACHABILITY_REACHABLE }"""), node(2, "NODE_READY", "")));
     private final Map<String, String> reports = new HashMap<>();
     private final NewHost.Builder ready = NewHost.newBuilder().setSeed(7);
 
@@ -160,7 +161,8 @@ class PortCheckTest {
 
     @Test
     void nodesThatAreDownOrCannotAnswerAreNamedAsNotTested() {
-        IntStream.range(3, 10).forEach(number -> nodes.add(node(number, "NODE_DOWN", "")));
+        nodes.add(node(3, "NODE_READY", "role: ROLE_MANAGER"));
+        IntStream.range(4, 10).forEach(number -> nodes.add(node(number, "NODE_DOWN", "")));
         reports.put("n2", "not_tested: \"an earlier version\"");
         hostReports(fault("NOT_ARRIVED", 2, 4889));
         var findings = check(ROLE_WORKER);
