@@ -145,7 +145,8 @@ public final class PortCheck {
     /** A manager that is still joining does not listen yet. */
     private static boolean isUp(Node node) {
         return node.getStatus().getState() == NodeState.NODE_READY
-                && (node.getRole() != NodeRole.ROLE_MANAGER || node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE);
+                && (node.getRole() != NodeRole.ROLE_MANAGER
+                        || node.getManagerStatus().getReachability() == Reachability.REACHABILITY_REACHABLE);
     }
 
     /** All managers, and workers from the whole range of addresses, because subnets tend to have their own rules. */
