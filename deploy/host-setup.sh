@@ -23,7 +23,10 @@ wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox appar
     binutils:strip lintian:lintian openssh-server:sshd sudo:sudo python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
     mypy:mypy pylint:pylint nodejs:node npm:npm chromium:chromium prometheus:promtool prometheus-node-exporter:prometheus-node-exporter
     rsyslog:rsyslogd rsyslog-openssl:/usr/share/doc/rsyslog-openssl systemd:journalctl iptables:iptables dnsperf:dnsperf
-    ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples)
+    ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples
+    gcc-x86-64-linux-gnu:x86_64-linux-gnu-gcc gcc-aarch64-linux-gnu:aarch64-linux-gnu-gcc libc6-dev-amd64-cross:/usr/x86_64-linux-gnu/include/sys
+    libc6-dev-arm64-cross:/usr/aarch64-linux-gnu/include/sys libseccomp-dev:/usr/share/doc/libseccomp-dev libnftables-dev:/usr/include/nftables
+    libssl-dev:/usr/include/openssl)
 wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh)
 
 jdk_package=openjdk-$least_jdk-jdk-headless

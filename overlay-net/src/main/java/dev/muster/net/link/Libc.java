@@ -26,6 +26,9 @@ final class Libc {
     static final int MNT_DETACH = 2;
     static final int O_CLOEXEC = 0x80000;
 
+    private static final long BPF_ON_AMD64 = 321;
+    private static final long BPF_ON_ARM64 = 280;
+
     private static final Linker LINKER = Linker.nativeLinker();
     private static final StructLayout CAPTURED = Linker.Option.captureStateLayout();
     private static final VarHandle ERRNO = CAPTURED.varHandle(MemoryLayout.PathElement.groupElement("errno"));
@@ -124,8 +127,8 @@ final class Libc {
     /** Runs a command of bpf(2) that returns a descriptor. */
     static int bpf(String what, int command, MemorySegment attributes) {
         long number = switch (System.getProperty("os.arch", "")) {
-            case "amd64" -> 321;
-            case "aarch64" -> 280;
+            case "amd64" -> BPF_ON_AMD64;
+            case "aarch64" -> BPF_ON_ARM64;
             default -> throw new KernelException(what, Errno.EOPNOTSUPP, "unknown kind of processor");
         };
         return checked(what, (_, state) ->
