@@ -46,6 +46,11 @@ final class SeccompCompiler {
     private static final int X32 = 0x4000003e;
     private static final int X32_NUMBERS = 0x40000000;
 
+    /** AUDIT_ARCH_ARM. Its private calls, such as set_tls, are old, but have numbers far above all others. */
+    private static final int ARM = 0x40000028;
+
+    private static final int ARM_PRIVATE_NUMBERS = 0x0f0000;
+
     /** Instructions of linux/filter.h: load a word, jump if equal or (unsigned) greater, return. */
     private static final short LOAD = 0x20;
 
@@ -144,8 +149,17 @@ final class SeccompCompiler {
         return rules.stream()
                 .flatMap(rule -> rule.path("names").valueStream())
                 .mapToInt(name -> Libseccomp.number(architecture, name.asText()))
-                .filter(number -> number >= 0)
+                .filter(number -> number >= 0 && Integer.compareUnsigned(number, lastInSequence(architecture)) <= 0)
                 .max();
+    }
+
+    /** The highest (unsigned) number up to which a higher number means a newer call. */
+    private static int lastInSequence(int architecture) {
+        return switch (architecture) {
+            case X86_64 -> X32_NUMBERS - 1;
+            case ARM -> ARM_PRIVATE_NUMBERS - 1;
+            default -> -1;
+        };
     }
 
     /** Instructions that answer ENOSYS to newer system calls. All other calls continue after these instructions. */
@@ -156,7 +170,7 @@ final class SeccompCompiler {
             instruction(program, LOAD, 0, 0, ARCHITECTURE);
             instruction(program, EQUAL, 0, 4, architecture == X32 ? X86_64 : architecture);
             instruction(program, LOAD, 0, 0, NUMBER);
-            instruction(program, GREATER, 2, 0, architecture == X86_64 ? X32_NUMBERS - 1 : -1);
+            instruction(program, GREATER, 2, 0, lastInSequence(architecture));
             instruction(program, GREATER, 0, 1, number);
             instruction(program, RETURN, 0, 0, ERRNO | ENOSYS);
         });

@@ -18,6 +18,8 @@ class SeccompCompilerTest {
     private static final int X86_64 = 0xc000003e;
     private static final int I386 = 0x40000003;
     private static final int ARM64 = 0xc00000b7;
+    private static final int ARM = 0x40000028;
+    private static final int PPC64LE = 0xc0000015;
     private static final int X32 = 0x40000000;
 
     private static final int KILL = 0;
@@ -60,7 +62,20 @@ class SeccompCompilerTest {
         assertThat(filter.answer(X86_64, 165)).as("mount").isEqualTo(EPERM);
         assertThat(filter.answer(I386, 0)).as("restart_syscall").isEqualTo(EPERM);
         assertThat(filter.answer(X86_64, 435)).as("clone3").isEqualTo(ENOSYS);
-        assertThat(filter.answer(ARM64, 0)).as("another architecture").isEqualTo(KILL);
+        assertThat(filter.answer(PPC64LE, 0)).as("another architecture").isEqualTo(KILL);
+    }
+
+    @Test
+    void thePrivateCallsOfArmDoNotCountAsTheNewest() {
+        var filter = new BpfProgram(SeccompCompiler.compile(json("{'defaultAction': 'SCMP_ACT_ERRNO', 'architectures':"
+                + " ['SCMP_ARCH_AARCH64', 'SCMP_ARCH_ARM'], 'syscalls': [" + allowed("'close_range', 'set_tls'")
+                + "]}")));
+        assertThat(filter.answer(ARM, 436)).as("close_range").isEqualTo(ALLOW);
+        assertThat(filter.answer(ARM, 21)).as("mount").isEqualTo(EPERM);
+        assertThat(filter.answer(ARM, 437)).isEqualTo(ENOSYS);
+        assertThat(filter.answer(ARM64, 437)).isEqualTo(ENOSYS);
+        assertThat(filter.answer(ARM, 0x0f0005)).as("set_tls").isEqualTo(ALLOW);
+        assertThat(filter.answer(ARM, 0x0f0002)).as("cacheflush").isEqualTo(EPERM);
     }
 
     @Test
