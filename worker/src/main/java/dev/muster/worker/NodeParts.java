@@ -1,5 +1,6 @@
 package dev.muster.worker;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.worker.container.StandaloneParts;
 import dev.muster.worker.event.HostEvents;
@@ -14,7 +15,6 @@ import dev.muster.worker.log.LogSpool;
 import dev.muster.worker.metrics.CountedRuntime;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
 import dev.muster.worker.runtime.containerd.ContainerdRuntime;
-import dev.muster.worker.runtime.containerd.HostProbe;
 import dev.muster.worker.runtime.containerd.KeptContainers;
 import dev.muster.worker.runtime.containerd.OciRuntime;
 import dev.muster.worker.secret.SecretMounts;
@@ -80,7 +80,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 daemon.connect(),
                 new RegistryClient(new RegistryHosts(config.registries()), sources.nanoTime()),
                 work,
-                HostProbe.architecture(),
+                Architectures.ofThisMachine(),
                 sources.clock(),
                 sources.secureRandom());
     }

@@ -2,6 +2,7 @@ package dev.muster.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.ImageReference;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.net.OverlayConfig;
@@ -103,7 +104,17 @@ final class RealHost implements AutoCloseable {
                 "172.29.0.0/16",
                 Set.of(OverlayConfig.Permission.SHORTCUTS),
                 Optional.of(Path.of("/run/netns/" + name)),
-                new WorkerConfig.Host("host-1", "x86_64", 2, 1L << 30, 1L << 29, "test", Map.of(), List.of(), true, 0));
+                new WorkerConfig.Host(
+                        "host-1",
+                        Architectures.ofThisMachine(),
+                        2,
+                        1L << 30,
+                        1L << 29,
+                        "test",
+                        Map.of(),
+                        List.of(),
+                        true,
+                        0));
     }
 
     static TimeAndRandomness sources() {

@@ -165,6 +165,26 @@ class SwarmAndNodeTest {
     }
 
     @Test
+    void nodeListShowsArchitecturesIfTheyDiffer() {
+        SampleCluster.answer(daemon);
+        var nodes = ListNodesResponse.newBuilder();
+        nodes.addNodesBuilder()
+                .getDescriptionBuilder()
+                .setHostname("a")
+                .getPlatformBuilder()
+                .setArchitecture("x86_64");
+        nodes.addNodesBuilder().getDescriptionBuilder().setHostname("joining");
+        daemon.on(ControlCalls.listNodes(), nodes.build());
+        assertThat(daemon.run("node ls").out()).doesNotContain("ARCHITECTURE");
+        assertThat(daemon.run("node ls --format {{.Architecture}}").out()).isEqualTo("amd64\n\n");
+
+        nodes.getNodesBuilder(1).getDescriptionBuilder().getPlatformBuilder().setArchitecture("aarch64");
+        daemon.on(ControlCalls.listNodes(), nodes.build());
+        assertThat(daemon.run("node ls").out().lines().map(line -> line.replaceFirst(".* ", "")))
+                .containsExactly("ARCHITECTURE", "amd64", "arm64");
+    }
+
+    @Test
     void nodeListTellsWhoHasTheRootOfTheCluster() {
         SampleCluster.answer(daemon);
         var nodes = ListNodesResponse.newBuilder().addNodes(SampleCluster.node());

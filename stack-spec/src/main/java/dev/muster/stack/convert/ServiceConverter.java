@@ -1,6 +1,7 @@
 package dev.muster.stack.convert;
 
 import dev.muster.api.Annotations;
+import dev.muster.api.Architectures;
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
@@ -126,12 +127,11 @@ final class ServiceConverter {
             }
         }
         service.scalar("platform").map(Value.Scalar::text).ifPresent(platform -> {
-            int slash = platform.indexOf('/');
-            int end = platform.indexOf('/', slash + 1);
+            Platform parsed = Architectures.parse(platform);
+            // Nodes do not describe their variant.
             task.getPlacementBuilder()
-                    .addPlatforms(Platform.newBuilder()
-                            .setOs(slash < 0 ? "linux" : platform.substring(0, slash))
-                            .setArchitecture(platform.substring(slash + 1, end < 0 ? platform.length() : end)));
+                    .addPlatforms(parsed.toBuilder()
+                            .setArchitecture(parsed.getArchitecture().split("/", 2)[0]));
         });
     }
 

@@ -49,7 +49,7 @@ public final class DigestResolver {
         return new ResolvedImage(ref.withDigest(digest), document.mediaType(), document.bytes().length, platforms);
     }
 
-    /** The node platforms that can run the image. amd64 nodes also run images for 386. */
+    /** The node platforms that can run the image. amd64 nodes also run images for 386, and arm64 nodes those for arm. */
     private static List<Platform> platforms(RegistryRepository registry, Document document)
             throws InterruptedException {
         Set<Platform> result = new LinkedHashSet<>();
@@ -58,6 +58,9 @@ public final class DigestResolver {
         }
         if (result.contains(ImagePlatform.of("linux", "386", "").described())) {
             result.add(ImagePlatform.of("linux", "amd64", "").described());
+        }
+        if (result.contains(ImagePlatform.of("linux", "arm", "").described())) {
+            result.add(ImagePlatform.of("linux", "arm64", "").described());
         }
         return List.copyOf(result);
     }

@@ -70,10 +70,6 @@ final class ImageIntake {
                             + " layers, but its configuration names "
                             + taken.diffIds().size());
         }
-        ImagePlatform platform = taken.configuration().platform();
-        if (taken.path().size() == 1 && node.rank(platform).isEmpty()) {
-            throw wrongPlatform(image, Set.of(platform));
-        }
         takeLayers(taken, source, whole, lease, progress);
         keepDocuments(taken, whole, lease);
         return taken;

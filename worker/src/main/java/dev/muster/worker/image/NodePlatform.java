@@ -1,8 +1,10 @@
 package dev.muster.worker.image;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -23,6 +25,11 @@ final class NodePlatform {
             Set.of("abm", "avx", "avx2", "bmi1", "bmi2", "f16c", "fma", "movbe", "xsave"),
             Set.of("avx512f", "avx512bw", "avx512cd", "avx512dq", "avx512vl"));
 
+    /** Stands among the flags for an arm64 processor that also runs 32-bit programs. Many newer ones do not. */
+    static final String ARM_32 = "aarch32";
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
+
     private final List<ImagePlatform> runs;
 
     private NodePlatform(List<ImagePlatform> runs) {
@@ -31,6 +38,9 @@ final class NodePlatform {
 
     /** @param architecture this machine's architecture: amd64, arm64 */
     static NodePlatform ofThisMachine(String architecture) {
+        if (architecture.equals("arm64")) {
+            return of(architecture, runs32Bit() ? Set.of(ARM_32) : Set.of());
+        }
         try (Stream<String> lines = Files.lines(PROCESSOR)) {
             String flags =
                     lines.filter(line -> line.startsWith("flags")).findFirst().orElse("");
@@ -39,6 +49,25 @@ final class NodePlatform {
                     Set.of(flags.substring(flags.indexOf(':') + 1).strip().split("\\s+")));
         } catch (IOException e) {
             return of(architecture, Set.of());
+        }
+    }
+
+    /** Linux lists no flag for it, but refuses the 32-bit personality if the processor lacks it. */
+    private static boolean runs32Bit() {
+        try {
+            var probe = new ProcessBuilder("setarch", "linux32", "true")
+                    .redirectError(Redirect.DISCARD)
+                    .start();
+            try {
+                return probe.waitFor(PROBE_TIMEOUT) && probe.exitValue() == 0;
+            } finally {
+                probe.destroyForcibly();
+            }
+        } catch (IOException noSetarch) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
@@ -52,7 +81,7 @@ final class NodePlatform {
             }
             runs.add(ImagePlatform.of("linux", "386", ""));
         }
-        if (architecture.equals("arm64")) {
+        if (architecture.equals("arm64") && flags.contains(ARM_32)) {
             for (String variant : List.of("v8", "v7", "v6", "v5")) {
                 runs.add(ImagePlatform.of("linux", "arm", variant));
             }

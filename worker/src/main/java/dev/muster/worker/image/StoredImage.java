@@ -25,7 +25,10 @@ record StoredImage(List<Document> path, Manifest manifest, byte[] configurationB
         Manifest manifest = ImageDocuments.manifest(path.get().getLast().bytes());
         return documents
                 .configuration(manifest.config())
-                .map(bytes -> new StoredImage(path.get(), manifest, bytes, ImageDocuments.configuration(bytes)));
+                .map(bytes -> new StoredImage(path.get(), manifest, bytes, ImageDocuments.configuration(bytes)))
+                // An index is believed over the configuration, which cross-builds often get wrong.
+                .filter(image -> image.path().size() > 1
+                        || node.rank(image.configuration().platform()).isPresent());
     }
 
     Document top() {

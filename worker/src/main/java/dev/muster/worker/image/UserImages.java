@@ -1,5 +1,6 @@
 package dev.muster.worker.image;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.ImageReference;
 import dev.muster.containerd.images.Image;
 import dev.muster.worker.image.ImageFailure.Kind;
@@ -142,12 +143,11 @@ public final class UserImages {
 
     /** Fails unless images for the platform run here. */
     private void checkPlatform(String platform) {
-        String[] words = platform.split("/", 3);
-        if (!platform.isEmpty()
-                && (words.length < 2
-                        || parts.node()
-                                .rank(ImagePlatform.of(words[0], words[1], words.length == 3 ? words[2] : ""))
-                                .isEmpty())) {
+        var wanted = Architectures.parse(platform);
+        String[] words = wanted.getArchitecture().split("/", 2);
+        if (parts.node()
+                .rank(ImagePlatform.of(wanted.getOs(), words[0], words.length == 2 ? words[1] : ""))
+                .isEmpty()) {
             throw new ImageFailure(
                     Kind.WRONG_PLATFORM,
                     "images for " + platform + " do not run on this node, which is " + parts.node());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
+import dev.muster.api.Architectures;
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
@@ -194,7 +195,7 @@ class ContainerdImagesRealTest {
         ImageReference ref = registry.push(layout, "team/multi:1");
         ImageHandle handle = images.ensure(ref, registry.auth(), PullProgress.ignored());
         assertThat(handle.digest()).isEqualTo(TestImage.digest(layout));
-        assertThat(handle.config().architecture()).isEqualTo("amd64");
+        assertThat(handle.config().architecture()).isEqualTo(Architectures.ofThisMachine());
         assertThat(images.find(ref)).contains(handle);
         try (RegistryClient client =
                 new RegistryClient(new RegistryHosts(registry.hostsDirectory()), System::nanoTime)) {
@@ -204,12 +205,12 @@ class ContainerdImagesRealTest {
                     .extracting(each -> each.getOs() + "/" + each.getArchitecture())
                     .containsExactly("linux/arm64", "linux/amd64");
         }
-        Path foreign = TestImage.small(work("foreign")).writeIndex("foreign", List.of("arm64"));
+        Path foreign = TestImage.small(work("foreign")).writeIndex("foreign", List.of("s390x"));
         ImageReference foreignRef = registry.push(foreign, "team/foreign:1");
         assertThatThrownBy(() -> images.ensure(foreignRef, registry.auth(), PullProgress.ignored()))
                 .isInstanceOfSatisfying(
                         ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.WRONG_PLATFORM))
-                .hasMessageContaining("[linux/arm64]");
+                .hasMessageContaining("[linux/s390x]");
     }
 
     /** From a registry of our own: skopeo does not push such an index. */
@@ -221,7 +222,7 @@ class ContainerdImagesRealTest {
                 ContainerdImages other = containerd.images(plainHttp(own))) {
             ImageReference ref = serve(own, layout);
             ImageHandle handle = other.ensure(ref, "", PullProgress.ignored());
-            assertThat(handle.config().architecture()).isEqualTo("amd64");
+            assertThat(handle.config().architecture()).isEqualTo(Architectures.ofThisMachine());
             ImageReference litter = registry.push(layout("litter"), "team/litter:1");
             images.ensure(litter, registry.auth(), PullProgress.ignored());
             assertThat(images.collector().collect(Set.of(handle.name()), Duration.ZERO))

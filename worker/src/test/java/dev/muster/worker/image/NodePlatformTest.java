@@ -47,11 +47,14 @@ class NodePlatformTest {
 
     @Test
     void armVariantsHaveSeveralNames() {
-        NodePlatform node = NodePlatform.of("arm64", Set.of());
+        NodePlatform node = NodePlatform.of("arm64", Set.of(NodePlatform.ARM_32));
         assertThat(choice(node, "linux/arm/v6", "linux/armhf", "linux/aarch64/v8", "linux/arm64/v9", "linux/amd64"))
                 .containsExactly("linux/arm64", "linux/arm/v7", "linux/arm/v6");
         assertThat(choice(node, "linux/arm64/8", "/arm64")).containsExactly("linux/arm64", "linux/arm64");
         assertThat(node).hasToString("linux/arm64");
+        assertThat(choice(NodePlatform.of("arm64", Set.of()), "linux/arm/v7", "linux/arm64"))
+                .as("without 32-bit programs")
+                .containsExactly("linux/arm64");
     }
 
     @Test

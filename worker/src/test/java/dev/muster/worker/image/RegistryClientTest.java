@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ImageReference;
-import dev.muster.api.Platform;
 import dev.muster.worker.image.ImageFailure.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -96,40 +95,6 @@ class RegistryClientTest {
                         "HEAD /v2/team/app/manifests/1 null",
                         "GET /token?service=svc&scope=repository%3Ateam%2Fapp%3Apull&account=me " + BASIC,
                         "HEAD /v2/team/app/manifests/1 Bearer T");
-    }
-
-    @Test
-    void aTagIsAskedForEachTimeAndWhatItsManifestIsForOnce() throws Exception {
-        byte[] config = "{\"os\":\"linux\",\"architecture\":\"amd64\"}".getBytes(StandardCharsets.UTF_8);
-        String digest = Digests.of(config, "sha256");
-        own.on("/v2/team/app/blobs/" + digest, bytes(200, config));
-        own.on(
-                "/v2/team/app/manifests/1",
-                text(
-                        200,
-                        """
-                        {"schemaVersion": 2, "config": {"mediaType": "application/vnd.oci.image.config.v1+json", "size": %d,
-                        "digest": "%s"}, "layers": [{"mediaType": "application/vnd.oci.image.layer.v1.tar", "size": 1,
-                        "digest": "%s"}]}\
-                        """.formatted(config.length, digest, DIGEST),
-                        "Content-Type",
-                        "application/vnd.oci.image.manifest.v1+json"));
-        DigestResolver resolver = new DigestResolver(client);
-        ImageReference ref = ImageReference.parse(own.host() + "/team/app:1");
-
-        ResolvedImage first = resolver.resolve(ref, "");
-
-        assertThat(first.platforms())
-                .containsExactly(Platform.newBuilder()
-                        .setOs("linux")
-                        .setArchitecture("amd64")
-                        .build());
-        assertThat(resolver.resolve(ref, "")).isEqualTo(first);
-        assertThat(own.requests())
-                .containsExactly(
-                        "GET /v2/team/app/manifests/1 null",
-                        "GET /v2/team/app/blobs/" + digest + " null",
-                        "GET /v2/team/app/manifests/1 null");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.muster.worker.image;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.Architectures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,7 +112,7 @@ public final class TestImage {
         Files.writeString(directory.resolve("oci-layout"), "{\"imageLayoutVersion\":\"1.0.0\"}");
         ObjectNode index = JsonNodeFactory.instance.objectNode();
         index.put("schemaVersion", 2);
-        index.putArray("manifests").add(manifest(directory, "amd64"));
+        index.putArray("manifests").add(manifest(directory, Architectures.ofThisMachine()));
         Files.write(directory.resolve("index.json"), JSON.writeValueAsBytes(index));
         return directory;
     }

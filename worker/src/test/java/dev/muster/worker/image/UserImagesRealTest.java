@@ -3,6 +3,7 @@ package dev.muster.worker.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.ImageReference;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.PullProgress.Phase;
@@ -90,7 +91,7 @@ class UserImagesRealTest {
     void aSavedImageLoadsWithoutItsRegistry() throws Exception {
         Path work = Files.createDirectories(temporary.resolve("work-moved"));
         ImageReference ref = registry.push(TestImage.busybox(work).write("layout"), "team/moved:1");
-        assertThat(hand.pull(ref, "linux/amd64", registry.auth(), PullProgress.ignored())
+        assertThat(hand.pull(ref, Architectures.ofThisMachine(), registry.auth(), PullProgress.ignored())
                         .downloaded())
                 .isTrue();
         assertThat(hand.pull(ref, "", registry.auth(), PullProgress.ignored()).downloaded())

@@ -1,5 +1,6 @@
 package dev.muster.cli.node;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Filter;
@@ -103,15 +104,21 @@ public final class NodeCommands {
         boolean table = format.isEmpty() || format.equals("table");
         boolean problems =
                 nodes.stream().anyMatch(node -> !NodeProblems.of(node).isEmpty());
-        String shown = !table ? format : problems ? TABLE + "\t{{.Problems}}" : TABLE;
+        String shown = table
+                ? TABLE
+                        + (Architectures.differ(nodes) ? "\t{{.Architecture}}" : "")
+                        + (problems ? "\t{{.Problems}}" : "")
+                : format;
         // JSON has Docker's fields only.
         boolean withProblems = shown.contains(".Problems");
+        boolean withArchitecture = shown.contains(".Architecture");
         LISTING.print(
                 invocation.console(),
                 shown,
                 nodes.stream()
                         .map(node -> {
                             var row = row(node, self, tls.apply(node));
+                            row = withArchitecture ? row.with("Architecture", Architectures.of(node)) : row;
                             return withProblems ? row.with("Problems", problems(node)) : row;
                         })
                         .toList());

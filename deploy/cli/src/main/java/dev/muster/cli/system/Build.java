@@ -1,5 +1,6 @@
 package dev.muster.cli.system;
 
+import dev.muster.api.Architectures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
@@ -18,12 +19,11 @@ record Build(String version, String commit, String time, String platform) {
         } catch (IOException _) {
             // Unlikely, since a jar that runs is readable. A missing version is no reason to fail.
         }
-        String arch = System.getProperty("os.arch", UNKNOWN);
         return new Build(
                 property(properties, "version"),
                 property(properties, "commit"),
                 property(properties, "time"),
-                "linux/" + (arch.equals("aarch64") ? "arm64" : arch));
+                "linux/" + Architectures.ofThisMachine());
     }
 
     private static String property(Properties properties, String name) {

@@ -1,5 +1,6 @@
 package dev.muster.docker.container;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GetNetworkRequest;
@@ -86,14 +87,20 @@ record DockerStandalones(
     }
 
     private void create(DockerRequest request) throws IOException, InterruptedException {
-        var platform = request.query("platform");
-        if (!platform.matches("(linux(/(amd64|x86_64)(/v1)?)?|amd64)?")) {
-            throw new HttpFailure(400, "this node runs containers for linux/amd64, not for " + platform);
-        }
+        checkPlatform(request.query("platform"), Architectures.ofThisMachine());
         var spec = StandaloneForms.created(request.body()).toBuilder().setName(request.query("name"));
         var json = DockerJson.object().put("Id", make(spec.build()));
         json.putArray("Warnings");
         request.respond(201, json);
+    }
+
+    /** A node keeps one variant of an image, the best for its processor, so it cannot offer a choice. */
+    static void checkPlatform(String platform, String own) {
+        var wanted = Architectures.parse(platform);
+        var architecture = Architectures.canonical(wanted.getArchitecture());
+        if (!wanted.getOs().equals("linux") || !(architecture.isEmpty() || architecture.equals(own))) {
+            throw new HttpFailure(400, "this node runs containers for linux/" + own + ", not for " + platform);
+        }
     }
 
     private void update(DockerRequest request) throws IOException, InterruptedException {

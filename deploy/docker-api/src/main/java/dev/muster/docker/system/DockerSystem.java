@@ -3,6 +3,7 @@ package dev.muster.docker.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.Architectures;
 import dev.muster.api.LetterCase;
 import dev.muster.api.LocalNodeState;
 import dev.muster.api.NodeInfoResponse;
@@ -78,7 +79,7 @@ public record DockerSystem(
         engine.putObject("Details")
                 .put("ApiVersion", v.getApiVersion())
                 .put("MinAPIVersion", v.getMinApiVersion())
-                .put("Arch", goArchitecture(v.getArchitecture()))
+                .put("Arch", Architectures.canonical(v.getArchitecture()))
                 .put("Os", v.getOs())
                 .put("GitCommit", v.getGitCommit())
                 .put("BuildTime", v.getBuildTime())
@@ -94,7 +95,7 @@ public record DockerSystem(
                 .put("GitCommit", v.getGitCommit())
                 .put("GoVersion", "")
                 .put("Os", v.getOs())
-                .put("Arch", goArchitecture(v.getArchitecture()))
+                .put("Arch", Architectures.canonical(v.getArchitecture()))
                 .put("KernelVersion", v.getKernelVersion())
                 .put("BuildTime", v.getBuildTime());
     }
@@ -184,13 +185,5 @@ public record DockerSystem(
 
     private static String state(LocalNodeState state) {
         return LetterCase.lower(state.name().substring("LOCAL_".length()));
-    }
-
-    private static String goArchitecture(String machine) {
-        return switch (machine) {
-            case "x86_64" -> "amd64";
-            case "aarch64" -> "arm64";
-            default -> machine;
-        };
     }
 }

@@ -1,5 +1,6 @@
 package dev.muster.manager.placement;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 /**
  * One placement constraint, {@code node.labels.zone != east}: the value is compared with the node's, exactly but
  * without regard to case. A key that is not known matches no node; a label that is not there reads as the empty text.
+ * The names of one architecture are equal.
  */
 public record Constraint(String key, boolean wantsEqual, String value) {
     private static final String NODE_LABELS = "node.labels.";
@@ -83,7 +85,10 @@ public record Constraint(String key, boolean wantsEqual, String value) {
     }
 
     private boolean compare(String found) {
-        return value.equalsIgnoreCase(found) == wantsEqual;
+        boolean equal = key.equalsIgnoreCase("node.platform.arch")
+                ? Architectures.canonical(value).equals(Architectures.canonical(found))
+                : value.equalsIgnoreCase(found);
+        return equal == wantsEqual;
     }
 
     /** The constraint as users write it. */

@@ -1,12 +1,17 @@
 package dev.muster.manager.placement;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.Node;
 import dev.muster.api.Platform;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Which nodes can run images made for some platforms: an empty part of a platform matches everything, and architectures
  * have synonyms. Pure.
+ *
+ * <p>Docker's clients send an image's 32-bit ARM platform without its architecture. So an empty architecture is ignored
+ * beside a named one of the same system: it would let an image for ARM run on amd64.
  */
 public final class Platforms {
     private Platforms() {}
@@ -20,21 +25,39 @@ public final class Platforms {
             return false;
         }
         var own = node.getDescription().getPlatform();
+        var architecture = Architectures.of(node);
+        boolean named = false;
+        boolean unnamed = false;
+        for (var platform : platforms) {
+            if (platform.getOs().isEmpty() || platform.getOs().equals(own.getOs())) {
+                var wanted = Architectures.canonical(platform.getArchitecture());
+                if (wanted.isEmpty()) {
+                    unnamed = true;
+                } else if (wanted.equals(architecture)) {
+                    return true;
+                } else {
+                    named = true;
+                }
+            }
+        }
+        return unnamed && !named;
+    }
+
+    /** The platforms for a message, each once and in the given order: linux/amd64. */
+    public static List<String> names(List<Platform> platforms) {
         return platforms.stream()
-                .anyMatch(
-                        platform -> fits(architecture(platform.getArchitecture()), architecture(own.getArchitecture()))
-                                && fits(platform.getOs(), own.getOs()));
+                .map(platform -> (platform.getOs().isEmpty() ? "any system" : platform.getOs()) + "/"
+                        + (platform.getArchitecture().isEmpty()
+                                ? "any processor"
+                                : Architectures.canonical(platform.getArchitecture())))
+                .distinct()
+                .toList();
     }
 
-    private static boolean fits(String wanted, String found) {
-        return wanted.isEmpty() || wanted.equals(found);
-    }
-
-    private static String architecture(String name) {
-        return switch (name) {
-            case "x86_64" -> "amd64";
-            case "aarch64" -> "arm64";
-            default -> name;
-        };
+    /** The platforms of the nodes for a message, each once and sorted. */
+    public static List<String> namesOf(Stream<Node> nodes) {
+        return names(nodes.map(node -> node.getDescription().getPlatform()).toList()).stream()
+                .sorted()
+                .toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
 import java.util.Optional;
 
@@ -44,8 +45,9 @@ public final class Dirtiness {
             return false;
         }
         if (withoutPlacement(had).equals(withoutPlacement(wanted))) {
-            return !node.map(Constraints.of(wanted.getPlacement().getConstraintsList())::matches)
-                    .orElse(false);
+            return node.filter(Constraints.of(wanted.getPlacement().getConstraintsList())::matches)
+                    .filter(own -> Platforms.fits(wanted.getPlacement().getPlatformsList(), own))
+                    .isEmpty();
         }
         if (withoutPullOptions(had).equals(withoutPullOptions(wanted))) {
             return !pulled(task);

@@ -9,6 +9,7 @@ import dev.muster.api.Resources;
 import dev.muster.manager.placement.Constraint;
 import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.FreeResources;
+import dev.muster.manager.placement.Platforms;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -123,19 +124,8 @@ final class FilterDetails {
     }
 
     static String platforms(List<Platform> wanted, Collection<Candidate> leftOut) {
-        var found = leftOut.stream()
-                .map(candidate -> platform(candidate.node().getDescription().getPlatform()))
-                .distinct()
-                .sorted()
-                .toList();
-        return "the image is for "
-                + list(wanted.stream().map(FilterDetails::platform).distinct().toList(), ", ") + ", not for "
-                + list(found, ", ");
-    }
-
-    private static String platform(Platform platform) {
-        return (platform.getOs().isEmpty() ? "any system" : platform.getOs()) + "/"
-                + (platform.getArchitecture().isEmpty() ? "any processor" : platform.getArchitecture());
+        return "the image is for " + list(Platforms.names(wanted), ", ") + ", not for "
+                + list(Platforms.namesOf(leftOut.stream().map(Candidate::node)), ", ");
     }
 
     static String hostPorts(List<PortConfig> ports) {

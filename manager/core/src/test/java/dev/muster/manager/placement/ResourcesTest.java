@@ -68,6 +68,9 @@ class ResourcesTest {
         assertThat(Platforms.fits(List.of(), node)).isTrue();
         assertThat(Platforms.fits(List.of(platform("linux", "amd64")), node)).isTrue();
         assertThat(Platforms.fits(List.of(platform("", "amd64")), node)).isTrue();
+        assertThat(Platforms.fits(List.of(platform("linux", ""), platform("linux", "arm64")), node))
+                .as("arm and arm64, as Docker's clients send them")
+                .isFalse();
         assertThat(Platforms.fits(List.of(platform("linux", "")), node)).isTrue();
         assertThat(Platforms.fits(List.of(platform("linux", "arm64"), platform("windows", "amd64")), node))
                 .isFalse();

@@ -100,7 +100,7 @@ class SchedulerReconcilerTest {
                 }))
                 .isEqualTo(
                         "no suitable node (unsupported platform on 1 node): the image is for any system/arm64, not for"
-                                + " linux/x86_64");
+                                + " linux/amd64");
     }
 
     @Test

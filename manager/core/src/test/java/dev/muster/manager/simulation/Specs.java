@@ -71,6 +71,15 @@ public final class Specs {
                 .build();
     }
 
+    /** Sets the platforms, as resolving the image does. */
+    public static ServiceSpec.Builder builtFor(ServiceSpec.Builder spec, String... architectures) {
+        var placement = spec.getTaskBuilder().getPlacementBuilder().clearPlatforms();
+        for (var each : architectures) {
+            placement.addPlatformsBuilder().setOs("linux").setArchitecture(each);
+        }
+        return spec;
+    }
+
     public static UpdateConfig.Builder update(long parallelism, Duration delay) {
         return UpdateConfig.newBuilder().setParallelism(parallelism).setDelay(Durations.of(delay));
     }

@@ -62,7 +62,13 @@ record ServiceChange(
         }
         // The image is shown without its digest. If the user leaves it unchanged, the digest is kept.
         image.filter(name -> !name.equals(container.getImage().replaceFirst("@.*", "")))
-                .ifPresent(container::setImage);
+                .ifPresent(name -> {
+                    container.setImage(name);
+                    // The platforms belong to the image: the manager looks them up again.
+                    if (before.getTask().hasPlacement()) {
+                        task.getPlacementBuilder().clearPlatforms();
+                    }
+                });
         if (replicas.isPresent() && !Replicas.isReplicated(before)) {
             throw new HttpFailure(
                     400,

@@ -11,6 +11,7 @@ import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
@@ -102,6 +103,19 @@ class ServiceFormsTest {
         assertThat(db().getSpec()).isEqualTo(spec.build());
         assertThat(post("change", Map.of("image", "postgres:15", "replicas", "1")))
                 .contains("This changes nothing");
+    }
+
+    @Test
+    void anotherImageDoesNotKeepThePlatformsOfTheOldOne() {
+        spec.getTaskBuilder().getPlacementBuilder().addPlatformsBuilder().setArchitecture("amd64");
+        var update = UpdateServiceRequest.newBuilder()
+                .setId("db")
+                .setVersion(db().getMeta().getVersion());
+        cluster.control.services().update(update.setSpec(spec).build());
+
+        post("change", Map.of("image", "postgres:16"));
+
+        assertThat(db().getSpec().getTask().getPlacement().getPlatformsList()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
-import dev.muster.api.LetterCase;
+import dev.muster.api.Architectures;
 import dev.muster.worker.runtime.oci.HostFeatures;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ public final class HostProbe {
                 cgroup2,
                 CgroupFiles.swapAccounting(),
                 Integer.parseInt(text(Path.of("/proc/sys/kernel/cap_last_cap"), "40")),
-                architecture(),
+                Architectures.ofThisMachine(),
                 known ? Integer.parseInt(kernel.group(1)) : 4,
                 known ? Integer.parseInt(kernel.group(2)) : 0,
                 initBinary,
@@ -96,16 +96,6 @@ public final class HostProbe {
 
     static Optional<Path> findInit() {
         return INITS.stream().filter(Files::isExecutable).findFirst();
-    }
-
-    /** This machine's architecture, as images name it. */
-    public static String architecture() {
-        String name = LetterCase.lower(System.getProperty("os.arch"));
-        return switch (name) {
-            case "x86_64", "amd64" -> "amd64";
-            case "aarch64" -> "arm64";
-            default -> name;
-        };
     }
 
     /** Reads a file with a single read: the kernel returns a number in /proc/sys in one piece or not at all. */

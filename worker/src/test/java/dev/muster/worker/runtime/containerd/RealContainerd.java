@@ -1,5 +1,6 @@
 package dev.muster.worker.runtime.containerd;
 
+import dev.muster.api.Architectures;
 import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.RegistryClient;
 import dev.muster.worker.image.RegistryHosts;
@@ -94,7 +95,7 @@ public final class RealContainerd implements AutoCloseable {
                 daemon.connect(),
                 new RegistryClient(new RegistryHosts(hosts), System::nanoTime),
                 work,
-                HostProbe.architecture(),
+                Architectures.ofThisMachine(),
                 InstantSource.system(),
                 RANDOM);
     }

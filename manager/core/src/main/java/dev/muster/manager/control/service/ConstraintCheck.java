@@ -1,12 +1,14 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Placement;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.check.ConstraintSyntax;
 import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.Platforms;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 
-/** Warnings about placement constraints and preferences. Pure. */
+/** Warnings about placement constraints, preferences and platforms. Pure. */
 public final class ConstraintCheck {
     private ConstraintCheck() {}
 
@@ -40,6 +42,32 @@ public final class ConstraintCheck {
         return List.of("no node meets "
                 + (alone.isEmpty() ? "all of " + String.join(", ", expressions) : String.join(", nor ", alone))
                 + ": tasks wait until one does");
+    }
+
+    /** Warns if the image fits none of the nodes that meet the constraints; for a global mode, if it misses any. */
+    public static List<String> unsupported(ClusterState state, ServiceSpec spec) {
+        var placement = spec.getTask().getPlacement();
+        var constraints = Constraints.of(placement.getConstraintsList());
+        var nodes = state.nodes().values().stream()
+                .filter(node -> node.getDescription().hasPlatform() && constraints.matches(node))
+                .toList();
+        var unfit = nodes.stream()
+                .filter(node -> !Platforms.fits(placement.getPlatformsList(), node))
+                .toList();
+        if (unfit.isEmpty()) {
+            return List.of();
+        }
+        var name = spec.getAnnotations().getName();
+        var image = ": its image is for " + String.join(", ", Platforms.names(placement.getPlatformsList()));
+        var others = String.join(", ", Platforms.namesOf(unfit.stream()));
+        if (unfit.size() < nodes.size()) {
+            return spec.hasGlobal() || spec.hasGlobalJob()
+                    ? List.of(name + " does not run on the nodes that are " + others + image)
+                    : List.of();
+        }
+        return List.of("no node can run " + name + image + ", and the nodes"
+                + (constraints.all().isEmpty() ? "" : " that meet its constraints") + " are " + others
+                + ". Build the image for them, or add a node that fits");
     }
 
     private static boolean isMet(ClusterState state, List<String> expressions) {

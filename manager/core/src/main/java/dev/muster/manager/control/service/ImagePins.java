@@ -1,11 +1,13 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.ImageReference;
+import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver.Missing;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
+import java.util.List;
 import java.util.Optional;
 
 /** Pins a service's image to the digest its tag stands for, so that all replicas run the same bytes. */
@@ -87,23 +89,25 @@ public final class ImagePins {
         return changed.build();
     }
 
-    /** The same spec with its image pinned; an id, and an image that has a digest already, are left alone. */
+    /**
+     * The same spec with its image pinned, and with the image's platforms unless it names some. An id is left alone. Of
+     * an image that has a digest, only the platforms are looked up; the nodes may have it if the registry has not.
+     */
     public Pinned pin(ServiceSpec spec, String registryAuth) {
         var image = image(spec);
-        if (ImageReference.find(image)
-                .filter(ref -> ref.isId() || ref.digest().isPresent())
-                .isPresent()) {
+        var reference = ImageReference.find(image);
+        if (reference.filter(ImageReference::isId).isPresent()) {
             return Pinned.quietly(spec);
         }
-        return switch (resolver.resolve(image, registryAuth)) {
+        var resolution = resolver.resolve(image, registryAuth);
+        if (reference.flatMap(ImageReference::digest).isPresent()) {
+            return Pinned.quietly(resolution instanceof Resolved found ? withPlatforms(spec, found.platforms()) : spec);
+        }
+        return switch (resolution) {
             case Resolved resolved -> {
                 var pinned = spec.toBuilder();
                 pinned.getTaskBuilder().getContainerBuilder().setImage(resolved.pinned());
-                if (spec.getTask().getPlacement().getPlatformsCount() == 0
-                        && !resolved.platforms().isEmpty()) {
-                    pinned.getTaskBuilder().getPlacementBuilder().addAllPlatforms(resolved.platforms());
-                }
-                yield Pinned.quietly(pinned.build());
+                yield Pinned.quietly(withPlatforms(pinned.build(), resolved.platforms()));
             }
             case Missing missing ->
                 new Pinned(
@@ -113,6 +117,16 @@ public final class ImagePins {
                         true);
             case Unresolved unresolved -> new Pinned(spec, Optional.of(warning(image, unresolved.reason())), false);
         };
+    }
+
+    /** Platforms that the spec names stay as they are. */
+    public static ServiceSpec withPlatforms(ServiceSpec spec, List<Platform> platforms) {
+        if (platforms.isEmpty() || spec.getTask().getPlacement().getPlatformsCount() > 0) {
+            return spec;
+        }
+        var changed = spec.toBuilder();
+        changed.getTaskBuilder().getPlacementBuilder().addAllPlatforms(platforms);
+        return changed.build();
     }
 
     private static String warning(String image, String reason) {

@@ -78,6 +78,8 @@ public final class Services {
         response.addAllWarnings(binds(pinned.spec()));
         response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
         response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
+        response.addAllWarnings(ConstraintCheck.unsupported(
+                transactions.afterwards(), response.getService().getSpec()));
         return response.build();
     }
 
@@ -191,6 +193,8 @@ public final class Services {
         response.addAllWarnings(binds(pinned.spec()));
         response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
         response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
+        response.addAllWarnings(ConstraintCheck.unsupported(
+                transactions.afterwards(), response.getService().getSpec()));
         return response.build();
     }
 

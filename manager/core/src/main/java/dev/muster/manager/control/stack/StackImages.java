@@ -61,8 +61,7 @@ public final class StackImages {
                 }
                 services.add(authorized);
                 if (!local.containsKey(services.size() - 1) && asks(request.getResolveImage(), spec, deployed)) {
-                    answers.computeIfAbsent(
-                            lookup(authorized), lookup -> registries.submit(() -> pins.pin(authorized, lookup.auth())));
+                    answers.computeIfAbsent(lookup(authorized), lookup -> registries.submit(() -> pin(lookup)));
                 }
             }
             for (var i = 0; i < services.size(); i++) {
@@ -83,7 +82,7 @@ public final class StackImages {
                             .filter(warning -> !warnings.contains(warning))
                             .ifPresent(warnings::add);
                     services.set(
-                            i, pinned.warning().isPresent() ? asDeployed(spec, deployed) : pinnedLike(spec, pinned));
+                            i, answered(pinned, spec) ? withImage(spec, pinned.spec()) : asDeployed(spec, deployed));
                 } else if (request.getResolveImage() == ResolveImage.CHANGED) {
                     services.set(i, asDeployed(spec, deployed));
                 } else {
@@ -92,6 +91,20 @@ public final class StackImages {
             }
         }
         return new Decided(services, warnings);
+    }
+
+    /** All services with this image share the answer, so it must hold nothing of one of them. */
+    private ImagePins.Pinned pin(Lookup lookup) {
+        var spec = ServiceSpec.newBuilder();
+        spec.getTaskBuilder().getContainerBuilder().setImage(lookup.image());
+        return pins.pin(spec.build(), lookup.auth());
+    }
+
+    /** Whether the registry has added a digest or platforms to the image. */
+    private static boolean answered(ImagePins.Pinned pinned, ServiceSpec asked) {
+        var task = pinned.spec().getTask();
+        return task.hasPlacement()
+                || !task.getContainer().getImage().equals(lookup(asked).image());
     }
 
     private static boolean asks(ResolveImage when, ServiceSpec spec, Optional<Service> deployed) {
@@ -140,22 +153,13 @@ public final class StackImages {
                         .flatMap(service -> ImagePins.id(service.getSpec())));
     }
 
-    private static ServiceSpec pinnedLike(ServiceSpec spec, ImagePins.Pinned pinned) {
-        return withImage(spec, pinned.spec());
-    }
-
     private static ServiceSpec withImage(ServiceSpec spec, ServiceSpec from) {
         var changed = spec.toBuilder();
         changed.getTaskBuilder()
                 .getContainerBuilder()
                 .setImage(from.getTask().getContainer().getImage());
-        if (spec.getTask().getPlacement().getPlatformsCount() == 0
-                && from.getTask().getPlacement().getPlatformsCount() > 0) {
-            changed.getTaskBuilder()
-                    .getPlacementBuilder()
-                    .addAllPlatforms(from.getTask().getPlacement().getPlatformsList());
-        }
-        return changed.build();
+        return ImagePins.withPlatforms(
+                changed.build(), from.getTask().getPlacement().getPlatformsList());
     }
 
     private static ImagePins.Pinned answer(Future<ImagePins.Pinned> pinned) {

@@ -14,6 +14,7 @@ import dev.muster.manager.control.payload.Payload;
 import dev.muster.manager.control.payload.PayloadUse;
 import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -58,6 +59,7 @@ public final class Stacks {
                 .addAllActions(plan.actions())
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
+        decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
         if (request.getDryRun()) {
             response.setPlanId(PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions()));
         }

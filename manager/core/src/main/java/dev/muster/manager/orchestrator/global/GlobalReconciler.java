@@ -22,8 +22,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Compares each global service with the nodes. A node fits if it is neither drained nor down and meets the service's
- * constraints; a paused one keeps its tasks and gets no new ones. Tasks on a node that no longer fits are stopped;
- * tasks of a node that is gone are removed.
+ * constraints and platforms; a paused one keeps its tasks and gets no new ones. Tasks on a node that no longer fits are
+ * stopped; tasks of a node that is gone are removed.
  */
 public final class GlobalReconciler implements ControlLoop {
     @Override

@@ -9,12 +9,12 @@ import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.orchestrator.slot.GlobalNodes;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.NewTasks;
 import dev.muster.manager.orchestrator.slot.Replacements;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -133,9 +133,7 @@ public final class RestartReconciler implements ControlLoop {
             return true;
         }
         var node = state.node(task.getNodeId());
-        return !NodeEligibility.evicts(node)
-                && Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList())
-                        .matches(node.orElseThrow());
+        return !NodeEligibility.evicts(node) && GlobalNodes.of(state, service).contains(node.orElseThrow());
     }
 
     private static ChangeSet restart(

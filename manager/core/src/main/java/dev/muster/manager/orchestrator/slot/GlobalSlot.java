@@ -5,7 +5,6 @@ import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
-import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
@@ -22,7 +21,7 @@ import java.util.function.Predicate;
  * The slot of a global service or global job on one node.
  *
  * @param node empty if the node is gone
- * @param fits the node is neither drained nor down, and meets the service's constraints
+ * @param fits the node is neither drained nor down, and is one of the service's {@link GlobalNodes}
  */
 public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolean fits) {
     /** Visits the slots of this mode that may need work: those of touched services, and those on touched nodes. */
@@ -30,27 +29,32 @@ public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolea
         var visited = new HashSet<String>();
         for (var service : Mode.touched(state, touched, mode)) {
             visited.add(service.getId());
-            var nodes = new TreeSet<>(state.nodes().keySet());
-            state.slots(service.getId()).keySet().forEach(slot -> nodes.add(slot.nodeId()));
-            forEach(state, service, nodes, action);
+            forEach(state, service, allNodes(state, service), action);
         }
         var touchedNodes = touched.ids(Kind.KIND_NODE);
         if (!touchedNodes.isEmpty()) {
             for (var service : state.selections().globalServices().values()) {
                 if (Mode.of(service) == mode && !visited.contains(service.getId())) {
-                    forEach(state, service, touchedNodes, action);
+                    boolean all = GlobalNodes.dependsOn(state, service, touchedNodes);
+                    forEach(state, service, all ? allNodes(state, service) : touchedNodes, action);
                 }
             }
         }
     }
 
+    /** With the nodes that are gone and still have tasks. */
+    private static SortedSet<String> allNodes(ClusterState state, Service service) {
+        var nodes = new TreeSet<>(state.nodes().keySet());
+        state.slots(service.getId()).keySet().forEach(slot -> nodes.add(slot.nodeId()));
+        return nodes;
+    }
+
     private static void forEach(
             ClusterState state, Service service, SortedSet<String> nodeIds, Consumer<GlobalSlot> action) {
-        var constraints =
-                Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
+        var wanted = GlobalNodes.of(state, service);
         for (var nodeId : nodeIds) {
             var node = state.node(nodeId);
-            boolean fits = !NodeEligibility.evicts(node) && constraints.matches(node.orElseThrow());
+            boolean fits = !NodeEligibility.evicts(node) && wanted.contains(node.orElseThrow());
             action.accept(new GlobalSlot(service, Slot.global(service.getId(), nodeId), node, fits));
         }
     }

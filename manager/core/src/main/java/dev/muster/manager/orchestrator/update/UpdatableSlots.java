@@ -2,9 +2,9 @@ package dev.muster.manager.orchestrator.update;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Service;
+import dev.muster.manager.orchestrator.slot.GlobalNodes;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
-import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Slot;
@@ -20,11 +20,11 @@ final class UpdatableSlots {
     /** The slots, in order; empty while there are more than the service wants: it is scaled down first. */
     static Optional<Map<Slot, SlotTasks>> of(ClusterState state, Service service) {
         var mode = Mode.of(service);
-        var constraints = constraints(service);
+        var wanted = GlobalNodes.of(state, service);
         var slots = new TreeMap<Slot, SlotTasks>();
         for (var slot : SlotTasks.all(state, service)) {
             boolean usable =
-                    !mode.perNode() || isUsable(state, constraints, slot.slot().nodeId());
+                    !mode.perNode() || isUsable(state, wanted, slot.slot().nodeId());
             if (usable && slot.isHeld(service)) {
                 slots.put(slot.slot(), slot);
             }
@@ -42,10 +42,10 @@ final class UpdatableSlots {
         if (Mode.of(service) == Mode.REPLICATED) {
             return Long.compareUnsigned(held.size(), Mode.replicas(service)) < 0;
         }
-        var constraints = constraints(service);
+        var wanted = GlobalNodes.of(state, service);
         return state.nodes().keySet().stream()
-                .anyMatch(node ->
-                        !held.containsKey(Slot.global(service.getId(), node)) && isUsable(state, constraints, node));
+                .anyMatch(
+                        node -> !held.containsKey(Slot.global(service.getId(), node)) && isUsable(state, wanted, node));
     }
 
     /** Whether nothing can be outdated: a cheap answer for most services, most of the time. */
@@ -65,14 +65,10 @@ final class UpdatableSlots {
      * Whether the node can be used. If not, the global orchestrator stops the task or, on a paused node, leaves
      * it as it is.
      */
-    private static boolean isUsable(ClusterState state, Constraints constraints, String nodeId) {
+    private static boolean isUsable(ClusterState state, GlobalNodes wanted, String nodeId) {
         var node = state.node(nodeId);
         return !NodeEligibility.evicts(node)
                 && node.orElseThrow().getSpec().getAvailability() == Availability.AVAILABILITY_ACTIVE
-                && constraints.matches(node.orElseThrow());
-    }
-
-    private static Constraints constraints(Service service) {
-        return Constraints.of(service.getSpec().getTask().getPlacement().getConstraintsList());
+                && wanted.contains(node.orElseThrow());
     }
 }

@@ -182,7 +182,8 @@ final class Operator {
         var image = IMAGES.get(random.nextInt(IMAGES.size()));
         try {
             var before = find(control, service);
-            change(control, before, Specs.image(before.getSpec().toBuilder(), image), "runs " + image);
+            var spec = Specs.image(before.getSpec().toBuilder(), image);
+            change(control, before, RandomSpecs.builtForAny(spec, random), "runs " + image);
         } catch (ControlFailure e) {
             if (String.valueOf(e.getMessage()).endsWith("not found")) {
                 create(control, service);

@@ -174,6 +174,15 @@ enum PlantedBug implements Plant {
             return same.build();
         }
     },
+    /** The scheduler takes all nodes for amd64. */
+    ONE_ARCHITECTURE(Rule.PLATFORMS) {
+        @Override
+        Node seen(Node node) {
+            var seen = node.toBuilder();
+            seen.getDescriptionBuilder().getPlatformBuilder().setArchitecture("x86_64");
+            return seen.build();
+        }
+    },
     /** Every leadership tells agents that it is the first. */
     ONE_TERM(Rule.GENERATIONS) {
         @Override
@@ -219,7 +228,7 @@ enum PlantedBug implements Plant {
      */
     void deceive(Resources.Builder resources, boolean endless) {}
 
-    private Node seen(Node node) {
+    Node seen(Node node) {
         var seen = node.toBuilder();
         deceive(seen.getDescriptionBuilder().getResourcesBuilder(), node.getId().equals("worker1"));
         return seen.build();

@@ -57,7 +57,17 @@ final class RandomSpecs {
                 .setRestart(Specs.restart(RestartPolicy.Condition.ANY, Duration.ofSeconds(1 + random.nextInt(5)), 0))
                 .getResourcesBuilder()
                 .setReservations(reservations(random));
-        return spec.build();
+        return builtForAny(spec, random).build();
+    }
+
+    /** Half of the images run everywhere. */
+    static ServiceSpec.Builder builtForAny(ServiceSpec.Builder spec, SplittableRandom random) {
+        return switch (random.nextInt(4)) {
+            case 0 -> Specs.builtFor(spec, "amd64");
+            case 1 -> Specs.builtFor(spec, "arm64");
+            case 2 -> Specs.builtFor(spec, "amd64", "arm64");
+            default -> Specs.builtFor(spec);
+        };
     }
 
     private static Resources reservations(SplittableRandom random) {
@@ -104,9 +114,9 @@ final class RandomSpecs {
                 .setRollback(Specs.update(random.nextInt(3), Duration.ZERO).setOrder(order));
     }
 
-    /** What it is at the end: an image that works, and no more replicas than fit. */
+    /** What it is at the end: an image that works on all nodes, and no more replicas than fit. */
     static ServiceSpec.Builder modest(ServiceSpec spec) {
-        var modest = Specs.image(spec.toBuilder(), "final");
+        var modest = Specs.builtFor(Specs.image(spec.toBuilder(), "final"), "amd64", "arm64");
         modest.getTaskBuilder().getResourcesBuilder().setReservations(FINAL);
         if (modest.hasReplicated()) {
             long replicas = Math.min(modest.getReplicated().getReplicas(), 2);

@@ -28,6 +28,8 @@ enum Rule {
     GENERIC_RESOURCES("generic resources that are held are there"),
     /** A named resource is held by one task only. */
     NAMED_RESOURCES("no two tasks hold the same named resource"),
+    /** A task is given to a node whose architecture its image has. */
+    PLATFORMS("no task is assigned to a node that cannot run it"),
     /** Within a leadership, and from one to the next, workers are told in order. */
     GENERATIONS("generations of assignments grow"),
     /** When all is well again, the cluster comes to rest as it should be. */

@@ -4,10 +4,12 @@ import dev.muster.api.GenericResource;
 import dev.muster.api.Kind;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
+import dev.muster.api.Platform;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Resources;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.UpdateConfig;
 import dev.muster.manager.orchestrator.slot.Mode;
@@ -37,6 +39,10 @@ final class StateRules implements History.Observer {
             if (earlier.isPresent() && later.isPresent()) {
                 forward(earlier.get(), later.get());
             }
+            if (later.filter(StateRules::assigned).isPresent()
+                    && earlier.filter(StateRules::assigned).isEmpty()) {
+                platform(after, later.get());
+            }
             addressesTaken |= !heldAddresses(earlier).containsAll(heldAddresses(later));
         }
         for (var id : touched.services()) {
@@ -63,6 +69,25 @@ final class StateRules implements History.Observer {
         return task.filter(found -> !TaskStates.ended(found))
                 .map(Task::getNetworksList)
                 .orElse(List.of());
+    }
+
+    private static boolean assigned(Task task) {
+        return !TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED) && !TaskStates.ended(task);
+    }
+
+    /** Does not use the scheduler's own comparison, which is under test. */
+    private static void platform(ClusterState state, Task task) {
+        var built = state.revision(task).getTask().getPlacement().getPlatformsList().stream()
+                .map(Platform::getArchitecture)
+                .toList();
+        state.node(task.getNodeId()).ifPresent(node -> {
+            var machine = node.getDescription().getPlatform().getArchitecture();
+            if (!built.isEmpty() && !built.contains(machine.equals("aarch64") ? "arm64" : "amd64")) {
+                throw new Violation(
+                        Rule.PLATFORMS,
+                        "task " + task.getId() + " for " + built + " is on " + node.getId() + ", " + machine);
+            }
+        });
     }
 
     private static void forward(Task before, Task after) {

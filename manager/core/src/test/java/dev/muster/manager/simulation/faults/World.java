@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,6 +43,7 @@ final class World {
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
     private static final int WORKERS = 5;
+    private static final Set<String> ON_ARM = Set.of("worker2", "worker4");
 
     private final Timeline timeline = new Timeline();
     private final Fibers fibers = new Fibers(timeline);
@@ -122,7 +124,9 @@ final class World {
     private static NodeDescription description(String name) {
         return NodeDescription.newBuilder()
                 .setHostname(name)
-                .setPlatform(Platform.newBuilder().setOs("linux").setArchitecture("x86_64"))
+                .setPlatform(Platform.newBuilder()
+                        .setOs("linux")
+                        .setArchitecture(ON_ARM.contains(name) ? "aarch64" : "x86_64"))
                 .setResources(RandomSpecs.ofNode())
                 .setFeatureLevel(ClusterReducer.FEATURE_LEVEL)
                 .build();

@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
 import dev.muster.manager.state.ClusterState;
@@ -14,6 +15,7 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
      * A node.
      *
      * @param more secondary text after its state
+     * @param role with the architecture, if the nodes differ in it
      * @param drains whether it can be drained, that is, it is not drained yet
      */
     public record Row(
@@ -33,7 +35,8 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
                 .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
                         .thenComparing(Nodes::name))
                 .toList();
-        List<Row> rows = nodes.stream().map(node -> row(model, node)).toList();
+        boolean mixed = Architectures.differ(nodes);
+        List<Row> rows = nodes.stream().map(node -> row(model, node, mixed)).toList();
         return new NodesView(
                 summary(nodes, model.now()),
                 Page.of(
@@ -42,16 +45,17 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
                         query));
     }
 
-    private static Row row(PageModel model, Node node) {
+    private static Row row(PageModel model, Node node, boolean mixed) {
         ClusterState state = model.state();
         boolean leads = node.getManagerStatus().getLeader();
+        String architecture = mixed ? Architectures.of(node) : "";
         return new Row(
                 node.getId(),
                 Nodes.name(node),
                 Nodes.mark(node),
                 Nodes.status(node) + (leads ? ", leads" : ""),
                 more(state, node, model.now()),
-                node.hasManagerStatus() ? "manager" : "worker",
+                (node.hasManagerStatus() ? "manager" : "worker") + (architecture.isEmpty() ? "" : ", " + architecture),
                 Meter.of(state, model.usage(), node),
                 state.load(node.getId()).activeTasks(),
                 String.join(", ", Nodes.labels(node)),

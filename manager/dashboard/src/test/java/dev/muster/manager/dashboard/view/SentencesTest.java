@@ -8,6 +8,7 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,24 @@ class SentencesTest {
                         .summary()
                         .sentence())
                 .contains("1 task waits", "node.labels.type==ssd");
+    }
+
+    @Test
+    void nodesShowTheirArchitectureOnlyIfTheyDiffer() {
+        cluster.nodes(2);
+        assertThat(nodeRoles()).containsExactly("worker", "worker");
+        cluster.node("node2", node -> {
+            node.getDescriptionBuilder().getPlatformBuilder().setArchitecture("aarch64");
+            return node;
+        });
+        assertThat(nodeRoles()).containsExactly("worker, amd64", "worker, arm64");
+    }
+
+    private List<String> nodeRoles() {
+        var model = PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
+        return NodesView.of(model, NO_QUERY).nodes().rows().stream()
+                .map(NodesView.Row::role)
+                .toList();
     }
 
     @Test
