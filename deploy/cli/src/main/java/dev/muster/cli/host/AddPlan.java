@@ -130,11 +130,12 @@ record AddPlan(
     private List<Deb> install(HostFacts host) {
         String release = manager.getVersion();
         Optional<PackageVersion> installed = host.installed();
-        if (installed.isEmpty()
-                && host.daemon()
-                        .filter(one -> one.getServerVersion().equals(release))
-                        .isPresent()) {
-            return List.of();
+        Optional<String> present =
+                installed.map(PackageVersion::release).or(() -> host.daemon().map(NodeInfoResponse::getServerVersion));
+        if (present.filter(one -> withoutBuild(one).isAfter(withoutBuild(release)))
+                .isPresent()) {
+            throw new CommandFailure("it has Muster " + present.get() + ", which is later than the cluster's " + release
+                    + ": upgrade the cluster first");
         }
         List<Deb> offered = packages.fitting(host).stream()
                 .filter(deb -> deb.version().release().equals(release))
@@ -146,22 +147,21 @@ record AddPlan(
                 .filter(deb -> deb.version().isOfCommit(manager.getGitCommit()))
                 .findFirst()
                 .or(() -> offered.stream().findFirst());
-        if (installed.isPresent()) {
-            PackageVersion version = installed.get();
-            boolean isBest = version.isOfCommit(manager.getGitCommit())
-                    || best.filter(deb -> deb.version().isAfter(version)).isEmpty();
-            if (version.release().equals(release) && isBest && !host.has("unfinished")) {
-                return List.of();
-            }
-            if (new PackageVersion(version.release()).isAfter(new PackageVersion(release))) {
-                throw new CommandFailure("it has Muster " + version + ", which is later than the cluster's " + release
-                        + ": upgrade the cluster first");
-            }
+        boolean outdated = installed
+                .filter(version -> !version.isOfCommit(manager.getGitCommit()))
+                .flatMap(version -> best.filter(deb -> deb.version().isAfter(version)))
+                .isPresent();
+        if (present.equals(Optional.of(release)) && !outdated && !host.has("unfinished")) {
+            return List.of();
         }
         Packages.requireApt(host);
         return packages.toInstall(
                 best.orElseThrow(() -> packages.missing(
                         "a package of the cluster's version " + release + " for " + host.architecture())),
                 host);
+    }
+
+    private static PackageVersion withoutBuild(String version) {
+        return new PackageVersion(new PackageVersion(version).release());
     }
 }

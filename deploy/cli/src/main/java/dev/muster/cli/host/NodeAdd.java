@@ -178,8 +178,8 @@ public final class NodeAdd {
     private String finish(Target target, Step step) {
         return switch (step) {
             case Member(Node node) -> {
-                boolean labelled = settle(target, node.getId());
-                yield "already a member, as " + Nodes.name(node) + (labelled ? "; labels added" : "");
+                settle(target, node.getId());
+                yield "already a member, as " + Nodes.name(node) + (lacksLabels(node) ? "; labels added" : "");
             }
             case Join join -> {
                 join.warnings().forEach(warning -> report.warning(target.name(), warning));
@@ -214,16 +214,27 @@ public final class NodeAdd {
         }
     }
 
-    /** Adds the labels and waits until the node works. Returns whether it lacked labels. */
-    private boolean settle(Target target, String id) {
-        var present = nodes.get(id).getSpec().getAnnotations().getLabelsMap();
-        boolean lacking = !present.keySet().containsAll(plan.labels().keySet());
-        if (lacking) {
-            nodes.addLabels(id, plan.labels());
-        }
-        nodes.await(() -> Nodes.problem(nodes.get(id)));
-        NodeProblems.of(nodes.get(id)).forEach(problem -> report.warning(target.name(), problem));
-        return lacking;
+    /** Adds the labels, and waits until the node works. */
+    private void settle(Target target, String id) {
+        nodes.await(() -> {
+            Node node = nodes.get(id);
+            if (lacksLabels(node)) {
+                nodes.addLabels(id, plan.labels());
+            }
+            Optional<String> problem = Nodes.problem(node);
+            if (problem.isEmpty()) {
+                NodeProblems.of(node).forEach(warning -> report.warning(target.name(), warning));
+            }
+            return problem;
+        });
+    }
+
+    private boolean lacksLabels(Node node) {
+        return !node.getSpec()
+                .getAnnotations()
+                .getLabelsMap()
+                .keySet()
+                .containsAll(plan.labels().keySet());
     }
 
     private Host host(Target target) {
