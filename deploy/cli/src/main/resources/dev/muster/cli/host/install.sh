@@ -11,7 +11,7 @@ trap : HUP INT TERM PIPE
 
 fail() {
     echo "$1" >&2
-    grep -v '^\(Reading\|Building\|Get:\|Hit:\|Ign:\|N:\|$\)' "$work/log" | tail -n 12 >&2
+    sed -E '/^(Reading|Building|Get:|Hit:|Ign:|N:|$)/d; /^Some packages could not/,/^The following information/d' "$work/log" | tail -n 12 >&2
     exit 1
 }
 
