@@ -53,9 +53,9 @@ record CodeBlock(int line, String text) {
                 .or(() -> Optional.of(text).filter(SERVICES.asPredicate()));
     }
 
-    /** The arguments of each call of {@code muster}. A substitution such as {@code $(date)} is one word. */
+    /** The arguments of each call of {@code muster}. {@code $(date)} counts as one word, {@code "$@"} as none. */
     List<List<String>> commands() {
-        var joined = text.replace("\\\n", " ");
+        var joined = text.replace("\\\n", " ").replace("\"$@\"", "");
         var scripts = new ArrayList<>(List.of(SUBSTITUTION.matcher(joined).replaceAll("1")));
         SUBSTITUTION.matcher(joined).results().map(MatchResult::group).forEach(scripts::add);
         return scripts.stream()
