@@ -15,35 +15,9 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 programs=(containerd containerd-shim-runc-v2 ctr runc crun)
 packages=(containerd runc crun)
 
-# Runs apt with separate lists and folders, for commands that only query and download. Its dpkg does nothing.
-apt_elsewhere() { APT_CONFIG=$work/apt.conf apt-get "$@"; }
-
-configure_apt() {
-    local mirror
-    mirror=$(mirror)
-    [ -n "$mirror" ] || die "finds no mirror in this machine's package sources to fetch $release from: is this Debian?"
-    mkdir -p "$work"/{state/lists/partial,cache/archives/partial,debs}
-    : >"$work/installed"
-    printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s %s main\n' "$mirror" "$release" >"$work/sources.list"
-    cat >"$work/apt.conf" <<EOF
-Dir::State "$work/state";
-Dir::State::status "$work/installed";
-Dir::Cache "$work/cache";
-Dir::Etc::SourceList "$work/sources.list";
-Dir::Etc::SourceParts "/dev/null";
-Dir::Bin::dpkg "/bin/false";
-APT::Architecture "$(dpkg --print-architecture)";
-APT::Architectures { "$(dpkg --print-architecture)"; };
-APT::Sandbox::User "root";
-Acquire::Languages "none";
-Acquire::Retries "2";
-EOF
-}
-
 # Downloads the packages with all their dependencies, as if nothing were installed.
 download() {
     local all
-    apt_elsewhere -qq update >"$work/log" 2>&1 || die "cannot fetch the package lists of $release: $(tail -3 "$work/log")"
     apt_elsewhere install --simulate --no-install-recommends "${packages[@]}" >"$work/log" 2>&1 ||
         die "$release lacks ${packages[*]}, or what they need: $(tail -3 "$work/log")"
     mapfile -t all < <(awk '$1 == "Inst" { print $2 }' "$work/log")
@@ -86,8 +60,8 @@ if [ ! -e "$target/complete" ]; then
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
     rm -rf "$target"
-    mkdir -p "$target"/{root,bin}
-    configure_apt
+    mkdir -p "$target"/{root,bin} "$work/debs"
+    configure_apt "$work" "$release" "$(dpkg --print-architecture)"
     download
     unpack
     works
