@@ -312,7 +312,7 @@ resident_daemon() {
 
 package_is_new() {
     local built
-    built=$(compgen -G "$deploy/dist/target/muster_*.deb") &&
+    built=$(compgen -G "$deploy/dist/target/muster_*_$(dpkg --print-architecture).deb") &&
         [ -z "$(find "$deploy/target/built-by-scripts" "$deploy/bin" "$deploy/lib" "$deploy/dist" -name target -prune -o \
             -newer "$built" -type f -print -quit)" ]
 }
@@ -322,7 +322,7 @@ take_package() {
     if ! package_is_new; then "$deploy/dist/build.sh" >&2; fi
     MUSTER_PACKAGE=$(mktemp -d /tmp/muster-package.XXXX)
     export MUSTER_PACKAGE
-    dpkg-deb -x "$deploy"/dist/target/muster_*.deb "$MUSTER_PACKAGE"
+    dpkg-deb -x "$deploy"/dist/target/muster_*_"$(dpkg --print-architecture)".deb "$MUSTER_PACKAGE"
 }
 
 prepare() {

@@ -1,14 +1,20 @@
 #!/bin/bash
-# Builds the packages from a clone of the repository. Needs a JDK 25, and Debian's packages maven and binutils. Results:
-#   deploy/dist/target/muster_VERSION_amd64.deb   for Debian: apt install ./muster_*.deb
-#   deploy/dist/target/muster-docker_VERSION_amd64.deb   an addition that provides Docker's command name and socket
-#   deploy/dist/target/muster-VERSION.tar.gz      for others: tar -C /opt -xzf muster-VERSION.tar.gz && /opt/muster/install.sh
-# The muster package and the archive have their own Java runtime, with only the modules that Muster uses. The same
-# commit and the same JDK give the same bytes.
+# Builds the packages from a clone of the repository. Needs a JDK 25, and Debian's packages maven and binutils.
+#   build.sh [--arch amd64|arm64] [--jdk DIR]
+#       --arch  the architecture of the hosts; default: this machine's
+#       --jdk   a JDK for that architecture, with a folder jmods, to make the Java runtime from; default: the JDK that
+#               builds, or for another architecture Debian 13's, which fetch-jdk.sh downloads
+# Results, in deploy/dist/target, where those for the other architecture stay if they have the same version:
+#   muster_VERSION_ARCH.deb            for Debian and Ubuntu, with a Java runtime of only the modules that Muster uses
+#   muster-docker_VERSION_all.deb      an addition that provides Docker's command name and socket
+#   muster-VERSION-linux-ARCH.tar.gz   for other distributions, with the same runtime
+#   muster-cli-VERSION.tar.gz          only the command, for any system with Java 25
+# The same commit and the same JDKs give the same bytes.
+
 set -euo pipefail
 dist=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 deploy=$(dirname "$dist")
-for part in say jdk build; do
+for part in say architecture jdk build; do
     # shellcheck source=/dev/null
     . "$deploy/lib/$part.sh"
 done
@@ -17,31 +23,42 @@ done
 # shellcheck source=debian/build.sh
 . "$dist/debian/build.sh"
 
-version=$(muster_version)
-out=$dist/target
-root=$out/muster
+usage() {
+    sed -n '2,/^$/s/^# \{0,1\}//p' "$0" >&2
+    exit 2
+}
 
-# The build runs the package's own Java runtime.
-java() { "$root/runtime/bin/java" -XX:+UseSerialGC "$@"; }
+java() { "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@"; }
 
 # lib/cli has the command's jars; lib/node has the additional jars of the daemon, lib/native their native libraries.
 copy_jars() {
-    local jar common=()
+    local jar common=() native=_x86_64
+    if [ "$architecture" = arm64 ]; then native=_aarch_64; fi
     mkdir -p "$root/lib/cli" "$root/lib/node"
     pack() { java -cp "$deploy/cli/target/classes:$deploy/cli/target/lib/*" dev.muster.cli.training.PackMain "$@"; }
-    pack "$root/lib/cli" _x86_64 "$deploy"/cli/target/muster-cli-*.jar "$deploy"/cli/target/lib/*.jar
+    pack "$root/lib/cli" "$native" "$deploy"/cli/target/muster-cli-*.jar "$deploy"/cli/target/lib/*.jar
     for jar in "$deploy"/node/target/muster-node-*.jar "$deploy"/node/target/lib/*.jar; do
         [ -e "$root/lib/cli/${jar##*/}" ] || common+=("$jar")
     done
-    pack "$root/lib/node" _x86_64 "${common[@]}"
-    strip --strip-unneeded "$root"/lib/native/*.so
+    pack "$root/lib/node" "$native" "${common[@]}"
+    "$strip" --strip-unneeded "$root"/lib/native/*.so
 }
 
 # Gives every file the time of the commit. Caches are made afterwards, because they depend on the jars' times.
 set_times() { find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +; }
 
+# Only the package's own runtime can make the command's start-up cache. If that is from another JDK, it may not run here:
+# then the package gets the script instead, and the installation runs it.
+add_startup_cache() {
+    if [ -n "$jdk" ]; then
+        install -m 755 "$deploy/lib/startup-cache.sh" "$root/lib/"
+    else
+        step "package: start-up cache"
+        "$deploy/lib/startup-cache.sh" "$root/bin/muster"
+    fi
+}
+
 build_tree() {
-    rm -rf "$root"
     mkdir -p "$root/bin"
     step "package: Java runtime"
     build_runtime "$root/runtime"
@@ -55,33 +72,74 @@ build_tree() {
     cp -r "$deploy/docs" "$root/deploy/"
     mkdir "$root/man" "$root/completion"
     java -cp "$root/lib/cli/*:$root/lib/node/*" dev.muster.cli.manual.ManualMain "$root/man" dev.muster.node.host.DaemonOptions
-    for shell in bash zsh; do "$root/bin/muster" completion "$shell" >"$root/completion/muster.$shell"; done
+    for shell in bash zsh; do java -cp "$root/lib/cli/*" dev.muster.cli.MusterMain completion "$shell" >"$root/completion/muster.$shell"; done
     chmod -R u=rwX,go=rX "$root"
     set_times
-    step "package: start-up caches"
-    "$deploy/lib/startup-cache.sh" "$root/bin/muster" 2>/dev/null
+    add_startup_cache
     (cd "$root" && find bin lib runtime -type f | LC_ALL=C sort >files)
     set_times
 }
 
-build_archive() {
-    local archive=$out/muster-$version.tar.gz
-    tar -C "$out" --owner=0 --group=0 --numeric-owner --sort=name -cf - muster | gzip -n >"$archive"
-    say "$archive ($(du -h "$archive" | cut -f1))"
+# archive FOLDER NAME: makes NAME.tar.gz of a folder in $work.
+archive() {
+    local file=$out/$2.tar.gz
+    tar -C "$work" --owner=0 --group=0 --numeric-owner --sort=name --mtime="@$SOURCE_DATE_EPOCH" -cf - "$1" | gzip -n >"$file"
+    say "$file ($(du -h "$file" | cut -f1))"
 }
 
-for command in mvn strip dpkg-deb; do
+build_archives() {
+    local cli=$work/muster-cli
+    archive muster "muster-$version-linux-$architecture"
+    install -D -m 755 -t "$cli/bin" "$root/bin/muster"
+    install -D -m 644 -t "$cli/lib/cli" "$root"/lib/cli/*.jar
+    install -m 644 "$deploy/lib/java.sh" "$cli/lib/"
+    install -m 644 "$root/LICENSE" "$cli/"
+    archive muster-cli "muster-cli-$version"
+}
+
+# Whoever installs from the folder must find one version there.
+remove_other_versions() {
+    compgen -G "$out/muster_$(debian_version)_*.deb" >/dev/null || rm -f "$out"/muster*.{deb,tar.gz}
+}
+
+for command in mvn strip readelf dpkg-deb; do
     command -v "$command" >/dev/null || die "$command is not installed; on Debian: apt-get install maven binutils dpkg"
 done
+architecture=$(own_architecture) jdk='' strip=strip
+while [ $# -gt 0 ]; do
+    [ -n "${2:-}" ] || usage
+    case $1 in
+    --arch) architecture=$2 ;;
+    --jdk) jdk=$(realpath -m "$2") ;;
+    *) usage ;;
+    esac
+    shift 2
+done
+check_architecture "$architecture"
 find_jdk
+if [ "$architecture" != "$(own_architecture)" ]; then
+    strip=$(triplet "$architecture")-strip
+    command -v "$strip" >/dev/null || die "$strip is not installed; on Debian: apt-get install binutils-$(triplet "$architecture" | tr _ -)"
+    if [ -z "$jdk" ]; then jdk=$("$dist/fetch-jdk.sh" "$architecture"); fi
+fi
+[ -z "$jdk" ] || [ -f "$jdk/jmods/java.base.jmod" ] ||
+    die "there is no $jdk/jmods/java.base.jmod; some makers of JDKs offer these modules as a separate download"
+
+version=$(muster_version)
+out=$dist/target
+work=$out/$architecture
+root=$work/muster
 SOURCE_DATE_EPOCH=$(commit_time)
 export SOURCE_DATE_EPOCH
 # The content of the JVM's caches depends on the locale and the time zone.
 export LC_ALL=C.UTF-8 TZ=UTC
 umask 022
 build_muster
+rm -rf "$work"
 build_tree
-step "package: archive"
-build_archive
-step "package: Debian package"
+remove_other_versions
+step "package: archives"
+build_archives
+step "package: Debian packages"
 build_deb
+rm -rf "$work"

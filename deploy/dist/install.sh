@@ -13,8 +13,16 @@ for command in containerd runc nft; do command -v "$command" >/dev/null || missi
 [ "${#missing[@]}" -eq 0 ] ||
     die "not installed: ${missing[*]}; on Debian: apt-get install --no-install-recommends containerd runc crun nftables tini apparmor ca-certificates"
 
+"$root/runtime/bin/java" --version >/dev/null ||
+    die "the archive's Java does not run on this host ($(uname -m)), see above: it is for another architecture, or needs newer libraries"
+
 # Remove files left by the previous version: Java would load them too.
 (cd "$root" && find bin lib runtime -type f | LC_ALL=C sort | LC_ALL=C comm -13 files - | xargs -r -d '\n' rm -f)
+
+# Only an archive without a start-up cache has this script.
+if [ -e "$root/lib/startup-cache.sh" ]; then
+    (umask 022 && timeout 20m "$root/lib/startup-cache.sh") || say "the command works without its start-up cache, but starts slower"
+fi
 
 ln -sf /opt/muster/bin/muster /usr/local/bin/muster
 ln -sf /opt/muster/bin/musterd /usr/local/bin/musterd

@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# Makes the Java runtime of the package from the JDK in $JAVA_HOME. Sourced after say.sh.
+# Makes the Java runtime of the package for $architecture, from the modules of the JDK in $jdk, or else of the one in
+# $JAVA_HOME. Needs $strip; sourced after say.sh.
 
 # The modules that jdeps lists, except those that libraries use only if present (java.desktop, java.sql, jdk.jfr).
 modules=java.base,java.logging,java.management,java.naming,java.net.http,jdk.management,jdk.unsupported
@@ -15,14 +16,19 @@ keep_providers() {
     done
 }
 
+architecture_of() { readelf --file-header "$1" | sed -n 's/^ *Machine:.*X86-64$/amd64/p; s/^ *Machine: *AArch64$/arm64/p'; }
+
 # build_runtime DIRECTORY: the modules are not compressed, since a JVM maps compressed ones into its memory and copies others.
 build_runtime() {
-    "$JAVA_HOME/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$1"
+    "$JAVA_HOME/bin/jlink" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 ${jdk:+--module-path "$jdk/jmods"} --add-modules "$modules" \
+        --strip-java-debug-attributes --exclude-files '**.debuginfo' --no-header-files --no-man-pages --output "$1" >&2 ||
+        die "the jlink of $JAVA_HOME cannot link the modules of ${jdk:-that JDK}, see above; both must be of the same Java release"
+    [ "$(architecture_of "$1/bin/java")" = "$architecture" ] || die "the JDK in ${jdk:-$JAVA_HOME} is not for $architecture"
     keep_providers "$1/conf/security/java.security"
     rm -f "$1/lib/jrt-fs.jar" "$1/lib/jexec" "$1/bin/keytool"
     # Muster trusts the authorities of the host that it runs on, not those of the host that built it.
     rm "$1/lib/security/cacerts"
-    find "$1" -type f \( -name '*.so' -o -path '*/bin/java' -o -name jspawnhelper \) -exec strip --strip-unneeded {} +
+    find "$1" -type f \( -name '*.so' -o -path '*/bin/java' -o -name jspawnhelper \) -exec "$strip" --strip-unneeded {} +
     # The command's start-up cache records this file's time. The daemon has no cache of the JDK's classes: it would cost
     # 2 MB of memory.
     touch -d "@$SOURCE_DATE_EPOCH" "$1/lib/modules"

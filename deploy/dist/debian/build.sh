@@ -65,11 +65,28 @@ docker_files() {
     install_file 755 "$dist/debian/docker.postrm" DEBIAN/postrm
 }
 
-# make_deb NAME CONTROL: makes a package of the files in $package.
+# The packages of the system's libraries that the runtime and Netty are linked with. They depend on who has built the JDK.
+library_packages() {
+    local binaries library glibc
+    mapfile -t binaries < <(find "$root" -type f \( -name '*.so' -o -path '*/bin/java' -o -name jspawnhelper \))
+    # Muster is not tried with a C library before 2.31.
+    glibc=$({ echo 2.31 && readelf --version-info "${binaries[@]}" | sed -n 's/.*Name: GLIBC_\([0-9.]*\) .*/\1/p'; } | sort -V | tail -1)
+    for library in $(readelf --dynamic "${binaries[@]}" | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | sort -u); do
+        case $library in
+        ld-linux-* | libc.so.6 | libdl.so.2 | libm.so.6 | libpthread.so.0 | librt.so.1) echo "libc6 (>= $glibc)" ;;
+        libgcc_s.so.1) echo libgcc-s1 ;;
+        libstdc++.so.6) echo libstdc++6 ;;
+        libz.so.1) echo zlib1g ;;
+        *) [ -n "$(find "$root" -name "$library")" ] || die "the runtime needs $library: add its package to dist/debian/build.sh" ;;
+        esac
+    done | sort -u | paste -sd, | sed 's/,/, /g'
+}
+
+# make_deb NAME ARCHITECTURE CONTROL: makes a package of the files in $package.
 make_deb() {
-    local file=$out/${1}_${deb_version}_amd64.deb
-    sed "s/@VERSION@/$deb_version/; s/@SIZE@/$(du -sk --apparent-size --exclude DEBIAN "$package" | cut -f1)/" \
-        "$dist/debian/$2" >"$package/DEBIAN/control"
+    local file=$out/${1}_${deb_version}_$2.deb
+    sed -e "s/@VERSION@/$deb_version/; s/@ARCHITECTURE@/$2/; s/@LIBRARIES@/$libraries/" \
+        -e "s/@SIZE@/$(du -sk --apparent-size --exclude DEBIAN "$package" | cut -f1)/" "$dist/debian/$3" >"$package/DEBIAN/control"
     (cd "$package" && find . -path ./DEBIAN -prune -o -type f -printf '%P\0' | LC_ALL=C sort -z | xargs -0 md5sum >DEBIAN/md5sums)
     chmod -R u=rwX,go=rX "$package"
     find "$package" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
@@ -78,13 +95,13 @@ make_deb() {
 }
 
 build_deb() {
-    local package=$out/deb deb_version
+    local package=$work/deb deb_version libraries
     deb_version=$(debian_version)
-    rm -rf "$package" "$package-docker" "$out"/muster*.deb
+    libraries=$(library_packages)
     package_files
     package_scripts
-    make_deb muster control
+    make_deb muster "$architecture" control
     package=$package-docker
     docker_files
-    make_deb muster-docker docker.control
+    make_deb muster-docker all docker.control
 }

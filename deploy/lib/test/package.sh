@@ -1,7 +1,10 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
-# Tests of the Debian package and of the archive. Needs $deploy; sourced after tally.sh.
+# Tests of the Debian packages and of the archives. Needs $deploy and $tree; sourced after tally.sh.
 
+# shellcheck source=../architecture.sh
+. "$deploy/lib/architecture.sh"
 dist=$deploy/dist/target
+own=$(own_architecture)
 
 test_package_build() {
     lower_priority
@@ -16,19 +19,77 @@ test_package_build() {
     fi
     step "lintian"
     if lintian --fail-on error "$dist"/muster*.deb >&2; then pass; else fail "lintian"; fi
+    check_package "$own"
+    test_other_architecture
+}
+
+# has_code FOLDER ARCHITECTURE WHAT: checks that there is native code for no other architecture or system, also inside jars.
+has_code() {
+    local found
+    found=$(python3 "$tree/integration-tests/src/test/python/native_code.py" "$1")
+    if [ "$found" = "$2" ]; then pass; else fail "$3 has native code for '${found//$'\n'/, }' instead of '$2'"; fi
+}
+
+# check_package ARCHITECTURE
+check_package() {
+    local root lib
+    root=$(mktemp -d /tmp/muster-package.XXXX)
+    lib=$root/usr/lib/muster/lib
+    dpkg-deb -x "$dist"/muster_*_"$1".deb "$root"
+    has_code "$root" "$1" "the package for $1"
+    if compgen -G "$lib/native/libnetty_transport_native_epoll_*.so" >/dev/null; then pass; else fail "the package for $1 has no epoll"; fi
+    # A start-up cache fits only the architecture that has made it.
+    case $([ "$1" = "$own" ] && echo own),$(cd "$lib" && find . -name muster.jsa -o -name startup-cache.sh) in
+    own,./cli/cache/muster.jsa | ,./startup-cache.sh) pass ;;
+    *) fail "the package for $1 must have its own start-up cache, or else the script that makes it" ;;
+    esac
+    rm -rf "$root"
+}
+
+test_other_architecture() {
+    local other
+    other=$(other_architecture "$own")
+    step "dist/build.sh --arch $other"
+    if ! "$deploy/dist/fetch-jdk.sh" "$other" >/dev/null; then
+        skip "the package for $other" "its JDK could not be fetched, see above"
+    elif "$deploy/dist/build.sh" --arch "$other"; then
+        check_package "$other"
+        if (cd "$dist" && sha256sum --quiet -c sums >&2); then pass; else fail "the build for $other changes the files for $own"; fi
+    else
+        fail "dist/build.sh --arch $other"
+    fi
+}
+
+# The archive for laptops, behind a link on the PATH. The only Java is on the PATH too.
+test_laptop_archive() {
+    local root answer
+    root=$(mktemp -d "/tmp/muster laptop.XXXX")
+    tar -C "$root" -xzf "$dist"/muster-cli-*.tar.gz
+    has_code "$root" "" "the archive for laptops"
+    mkdir "$root/bin"
+    tar -C "$root" -xzf "$dist"/muster-*-linux-"$own".tar.gz muster/runtime
+    ln -s ../muster-cli/bin/muster ../muster/runtime/bin/java "$root/bin/"
+    # shellcheck disable=SC2016 # expanded in the namespace
+    answer=$(echo 'services: {web: {image: nginx, command: [Grüße]}}' | unshare --mount bash -euc '
+        mount -t tmpfs none /usr/lib/jvm
+        exec env -i PATH="$1/bin:/usr/bin:/bin" muster stack config -c -' laptop "$root" 2>&1) || true
+    case $answer in *Grüße*) pass ;; *) fail "the archive for laptops: $answer" ;; esac
+    rm -rf "$root"
 }
 
 # Uses what test_package_build has made.
 test_package() {
     local root
     await_job test_package_build
+    step "the archive for laptops"
+    test_laptop_archive
     step "install.sh of the archive"
-    if installs "$dist"/muster-*.tar.gz; then pass; else fail "install.sh"; fi
+    if installs "$dist"/muster-*-linux-"$own".tar.gz; then pass; else fail "install.sh"; fi
     step "the package on a host that had the archive"
-    if unshare --mount "$deploy/lib/dpkg-proof.sh" "$dist"/muster_*.deb "$dist"/muster-docker_*.deb; then pass; else fail "dpkg-proof.sh"; fi
+    if unshare --mount "$deploy/lib/dpkg-proof.sh" "$dist"/muster_*_"$own".deb "$dist"/muster-docker_*.deb; then pass; else fail "dpkg-proof.sh"; fi
     step "the guide's stack on hosts that have the package, and no JDK"
     root=$(mktemp -d /tmp/muster-package.XXXX)
-    dpkg-deb -x "$dist"/muster_*.deb "$root"
+    dpkg-deb -x "$dist"/muster_*_"$own".deb "$root"
     if MUSTER_PACKAGE=$root MUSTER_QUICKSTART_DIR=$root/hosts "$deploy/quickstart.sh" >&2; then pass; else fail "quickstart.sh, package"; fi
     check_daemon_logs "$root/hosts"
     MUSTER_QUICKSTART_DIR=$root/hosts "$deploy/quickstart.sh" --down || fail "quickstart.sh --down, package"
