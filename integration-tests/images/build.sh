@@ -1,6 +1,8 @@
 #!/bin/bash
-# Builds the demo images from Debian's packages: nothing is pulled from a registry.
-#   build.sh [OUTDIR]     OUTDIR: default $MUSTER_IMAGES, else /var/cache/muster-images
+# Builds the demo images from Debian 12's packages, on any Debian or Ubuntu: nothing is pulled from a registry.
+#   build.sh [OUTDIR [ARCHITECTURE]]
+#       OUTDIR        default: $MUSTER_IMAGES, else /var/cache/muster-images
+#       ARCHITECTURE  default: this machine's; another one needs qemu-user-static
 # Makes OUTDIR/oci, an OCI layout that holds all images under their full names, and OUTDIR/names: per line a name, the
 # format to push it in, and the digest. Builds again only when something in this folder has changed.
 #
@@ -8,10 +10,15 @@
 # over, `prepare` (sourced, with $root) then changes it. `config.json` is the image's OCI config. `compile` runs in the
 # image's assembled root. Layers are reproducible: sorted, with fixed times.
 set -euo pipefail
+shopt -s extglob
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH LC_ALL=C
 here=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
-# shellcheck source=../../deploy/lib/say.sh
-. "$here/../../deploy/lib/say.sh"
+for part in say architecture mirror; do
+    # shellcheck source=/dev/null
+    . "$here/../../deploy/lib/$part.sh"
+done
+architecture=${2:-$(own_architecture)}
+check_architecture "$architecture"
 out=$(realpath -m "${1:-${MUSTER_IMAGES:-/var/cache/muster-images}}")
 work=$out/work debs=$out/debs
 epoch=@1767225600 created=2026-01-01T00:00:00Z
@@ -33,7 +40,7 @@ names=(
 )
 
 inputs_digest() {
-    (cd "$here" && find . -type f -print0 | sort -z | xargs -0 sha256sum && dpkg --print-architecture) | sha256sum | cut -d' ' -f1
+    (cd "$here" && find . -type f -print0 | sort -z | xargs -0 sha256sum && echo "$architecture") | sha256sum | cut -d' ' -f1
 }
 
 download() {
@@ -41,19 +48,13 @@ download() {
     mkdir -p "$debs"
     mapfile -t packages < <(cat "$here"/*/packages | sort -u)
     for package in "${packages[@]}"; do
-        compgen -G "$debs/${package}_*.deb" >/dev/null || missing+=("$package")
+        compgen -G "$debs/${package}_*_@($architecture|all).deb" >/dev/null || missing+=("$package")
     done
     if [ "${#missing[@]}" -eq 0 ]; then return; fi
     step "images: downloading ${#missing[@]} Debian packages"
-    (
-        cd "$debs"
-        # Download as root: apt's download user may have no access to the folder.
-        options=(-qq -o APT::Sandbox::User=root)
-        apt-get "${options[@]}" download "${missing[@]}" >apt.log 2>&1 || {
-            apt-get "${options[@]}" update >apt.log 2>&1 || true
-            apt-get "${options[@]}" download "${missing[@]}" >apt.log 2>&1
-        } || die "cannot download packages for the demo images: $(tail -3 apt.log)"
-    )
+    configure_apt "$work/apt" bookworm "$architecture"
+    (cd "$debs" && apt_elsewhere -qq download "${missing[@]}" >apt.log 2>&1) ||
+        die "cannot download packages for the demo images: $(tail -3 "$debs/apt.log")"
 }
 
 # Debian's packages still carry /bin and /lib of their own; every root here has them as links into /usr.
@@ -66,7 +67,7 @@ merged_usr() {
 # Documentation and translations; the rest of a package stays.
 trim() {
     rm -rf "$1"/usr/share/{doc,man,locale,lintian,info,bug,bash-completion,doc-base,menu,pixmaps,applications,gdb,apport,python3/debpython}
-    rm -rf "$1"/usr/lib/x86_64-linux-gnu/{gconv,audit} "$1"/usr/share/{initramfs-tools,metainfo,perl5}
+    rm -rf "$1/usr/lib/$(triplet "$architecture")"/{gconv,audit} "$1"/usr/share/{initramfs-tools,metainfo,perl5}
 }
 
 # unpack LAYER: the layer's folder becomes $work/LAYER.
@@ -76,7 +77,7 @@ unpack() {
     merged_usr "$root"
     if [ -e "$here/$layer/packages" ]; then
         while read -r package; do
-            dpkg-deb --fsys-tarfile "$debs/${package}"_*.deb | tar -x --keep-directory-symlink -C "$root"
+            dpkg-deb --fsys-tarfile "$debs/${package}"_*_@("$architecture"|all).deb | tar -x --keep-directory-symlink -C "$root"
         done <"$here/$layer/packages"
         trim "$root"
     fi
@@ -106,7 +107,7 @@ check_libraries() {
     # shellcheck disable=SC2016 # expanded in the root
     problems=$(cd "$root" && { grep -rlZ --exclude=busybox --exclude='ld-linux-*' --exclude='libc.so.6' --exclude='*.py*' \
         'libc\.so\.6' usr || true; } | xargs -0 -r chroot "$root" /bin/sh -c 'for file; do
-            [ -h "/$file" ] || /lib64/ld-linux-x86-64.so.2 --list "/$file" 2>&1 | sed "s#^#$file: #"
+            [ -h "/$file" ] || /usr/lib/*-linux-gnu/ld-linux-*.so.? --list "/$file" 2>&1 | sed "s#^#$file: #"
         done' check | grep -E 'error while loading shared libraries|=> not found') || true
     [ -z "$problems" ] || die "the image in $root lacks libraries: $problems"
 }
@@ -162,13 +163,13 @@ manifest() {
 image() {
     local name=$1 config=$2
     shift 2
-    manifest "$config" amd64 "$@" >"$work/$name.image"
+    manifest "$config" "$architecture" "$@" >"$work/$name.image"
 }
 
 # An index as public registries have them: another architecture comes first, so a client that takes the first fails.
 index() {
     local name=$1 other digest size
-    other=$(manifest '{"Cmd": ["sh"]}' arm64 base)
+    other=$(manifest '{"Cmd": ["sh"]}' "$(other_architecture "$architecture")" base)
     read -r digest size < <(jq -n --argjson other "$other" --slurpfile mine "$work/$name.image" '{schemaVersion: 2,
         mediaType: "application/vnd.oci.image.index.v1+json", manifests: [$other, $mine[0]]}' | json_blob)
     jq -cn --arg digest "$digest" --argjson size "$size" \
@@ -207,9 +208,8 @@ write_layout() {
 
 build() {
     local layer
-    [ "$(dpkg --print-architecture)" = amd64 ] || die "the demo images are built for amd64 only"
-    download
     rm -rf "$work"
+    download
     mkdir -p "$work/oci/blobs/sha256"
     step "images: layers"
     for layer in base libc nginx nginx-latest postgres redis api; do unpack "$layer"; done
