@@ -1,8 +1,9 @@
 #!/bin/bash
 # Tests Muster's Debian package on a real system: a virtual machine with Debian's own kernel, systemd, cgroup v2, AppArmor and
 # containerd. Installs it there, makes a swarm, runs a service, upgrades, restarts, reboots, removes.
-#   vm-test.sh [RELEASE] [--package FILE] [--from FILE]
-#       RELEASE    bookworm (default) or trixie
+#   vm-test.sh [RELEASE] [--arch amd64|arm64] [--package FILE] [--from FILE]
+#       RELEASE    bookworm or trixie; default: bookworm, for arm64 trixie
+#       --arch     default: this machine's. arm64 is always emulated, and has a shorter test, without upgrade, restart and reboot
 #       --package  the package to test; default: built from this tree
 #       --from     the package of an earlier version to upgrade from; default: the same package with a lower version
 # Takes 20 minutes without KVM, and more if the host is busy. The machine's disk stays in $MUSTER_VMS, default /var/cache/muster-vms, for the next time.
@@ -12,7 +13,7 @@
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH LC_ALL=C
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
-for part in say mirror vm-image; do
+for part in say architecture mirror; do
     # shellcheck source=/dev/null
     . "$deploy/lib/$part.sh"
 done
@@ -22,10 +23,15 @@ usage() {
     exit 2
 }
 
-release=bookworm package='' earlier=''
+release='' architecture=$(own_architecture) package='' earlier=''
 while [ $# -gt 0 ]; do
     case $1 in
     bookworm | trixie) release=$1 ;;
+    --arch)
+        architecture=${2:-}
+        check_architecture "$architecture"
+        shift
+        ;;
     --package | --from)
         [ -f "${2:-}" ] || die "$1 needs the file of a package: '${2:-}' is none"
         if [ "$1" = --from ]; then earlier=$(realpath "$2"); else package=$(realpath "$2"); fi
@@ -35,17 +41,25 @@ while [ $# -gt 0 ]; do
     esac
     shift
 done
+if [ "$architecture" = arm64 ]; then
+    [ -z "$earlier" ] || die "--from has no use with arm64: its test has no upgrade"
+    release=${release:-trixie} proved="installed and removed"
+else
+    release=${release:-bookworm} proved="installed, upgraded, restarted, rebooted and removed"
+fi
 need_root
 "$deploy/host-setup.sh" --vm
 
-cache=${MUSTER_VMS:-/var/cache/muster-vms}/$release
+# shellcheck source=lib/vm-image.sh
+. "$deploy/lib/vm-image.sh"
+cache=${MUSTER_VMS:-/var/cache/muster-vms}/$release-$architecture
 work=$(mktemp -d /var/tmp/muster-vm.XXXX)
 trap 'rm -rf "$work"' EXIT
 
 build_package() {
     step "package: build"
-    "$deploy/dist/build.sh" >"$work/log" 2>&1 || die "cannot build the package: $(tail -5 "$work/log")"
-    package=$(realpath "$deploy"/dist/target/muster_*.deb)
+    "$deploy/dist/build.sh" --arch "$architecture" >"$work/log" 2>&1 || die "cannot build the package: $(tail -5 "$work/log")"
+    package=$(realpath "$deploy"/dist/target/muster_*_"$architecture".deb)
 }
 
 # A package that dpkg takes for an earlier release.
@@ -60,12 +74,14 @@ make_earlier() {
 }
 
 if [ -z "$package" ]; then build_package; fi
-if [ -z "$earlier" ]; then make_earlier; fi
-packages=("$earlier" "$package")
+[ "$(dpkg-deb --field "$package" Architecture)" = "$architecture" ] || die "$package is not for $architecture"
+if [ -z "$earlier" ] && [ "$architecture" = amd64 ]; then make_earlier; fi
+packages=(${earlier:+"$earlier"} "$package")
 make_image
 images=${MUSTER_IMAGES:-/var/cache/muster-images}
-"$deploy/../integration-tests/images/build.sh" "$images"
+if [ "$architecture" != "$(own_architecture)" ]; then images=$cache/images; fi
+"$deploy/../integration-tests/images/build.sh" "$images" "$architecture"
 # A separate network, so that the machine can reach nothing outside. All processes started there end with it.
 unshare --net --pid --mount-proc --fork --kill-child \
-    bash "$deploy/lib/vm-proof.sh" "$SECONDS" "$release" "$cache" "$images" "$work" "$earlier" "$package"
-step "Muster $(dpkg-deb --field "$package" Version) works on Debian $release: installed, upgraded, restarted, rebooted and removed"
+    bash "$deploy/lib/vm-proof.sh" "$SECONDS" "$release" "$architecture" "$cache" "$images" "$work" "$package" "$earlier"
+step "Muster $(dpkg-deb --field "$package" Version) works on Debian $release for $architecture: $proved"

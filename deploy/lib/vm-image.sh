@@ -1,11 +1,16 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # The disk of a virtual machine: a fresh Debian as its own tools make it, that boots quickly and takes commands by ssh. Needs
-# $release, $cache, $work and $packages, the files that will be installed there; sourced after say.sh and mirror.sh.
+# $release, $architecture, $cache, $work and $packages, the files that will be installed there; sourced after say.sh and mirror.sh.
 
 # The kernel for virtual machines is Debian's own too, without drivers for hardware.
-in_the_image=linux-image-cloud-amd64,systemd-sysv,udev,kmod,iproute2,procps,apparmor,openssh-server
-# Large dependencies of crun and containerd: under emulation, their installation alone would take minutes.
-in_the_image+=,ca-certificates,python3,criu
+in_the_image=linux-image-cloud-$architecture,systemd-sysv,udev,kmod,iproute2,procps,apparmor,openssh-server
+# Large dependencies: under emulation, their installation alone would take minutes. The arm64 machine has Muster's
+# recommended packages, but not what these recommend.
+if [ "$architecture" = arm64 ]; then
+    in_the_image+=,ca-certificates,containerd,crun,tini,wireguard-tools recommends=0
+else
+    in_the_image+=,ca-certificates,python3,criu recommends=1
+fi
 
 # The packages' declared dependencies. They are put into the image, because the machine cannot download anything.
 dependencies() {
@@ -23,12 +28,12 @@ make_image() {
     flock 9
     key=$(image_key)
     if [ "$(cat "$cache/made" 2>/dev/null || true)" = "$key" ]; then
-        step "image: there is one of $release"
+        step "image: there is one of $release for $architecture"
         exec 9>&-
         return
     fi
     rm -f "$cache/made"
-    step "image: Debian $release, from this machine's mirror (5 minutes; kept for the next time)"
+    step "image: Debian $release for $architecture, from this machine's mirror (5 minutes or more; kept for the next time)"
     debian_root "$work/root"
     step "image: disk"
     cp "$work"/root/boot/vmlinuz-* "$cache/kernel"
@@ -41,21 +46,22 @@ make_image() {
 }
 
 debian_root() {
-    local root=$1 mirror
-    mirror=$(mirror)
-    [ -n "$mirror" ] || die "finds no mirror in this machine's package sources to fetch $release from: is this Debian?"
+    local root=$1
+    arch-test "$architecture" >"$work/log" ||
+        die "this machine does not run programs for $architecture: 'systemctl restart systemd-binfmt' registers qemu-user-static for them"
     mkdir -p "$work/files" "$work/debs"
     cp "${packages[@]}" "$work/debs/"
     vm_files "$work/files"
     # shellcheck disable=SC2016 # expanded by the shell that mmdebstrap starts
-    timeout 1800 mmdebstrap --mode=root --variant=minbase --include="$in_the_image" --skip=cleanup/apt \
+    timeout 3600 mmdebstrap --mode=root --variant=minbase --architectures="$architecture" --include="$in_the_image" --skip=cleanup/apt \
         --setup-hook='cp -r '"$work"'/files/. "$1"/' \
         --customize-hook='cp -r '"$work"'/files/. "$1"/' \
+        --customize-hook='echo "APT::Install-Recommends '"$recommends"';" >"$1/etc/apt/apt.conf.d/99recommends"' \
         --customize-hook='chroot "$1" systemctl enable --quiet systemd-networkd ssh' \
         --customize-hook='chroot "$1" apt-get clean && mkdir "$1/debs" && cp '"$work"'/debs/* "$1/debs/"' \
         --customize-hook='for deb in "$1"/debs/*; do
-            chroot "$1" apt-get -o APT::Install-Recommends=1 install --yes --download-only "/debs/${deb##*/}" || exit 1; done; rm -r "$1/debs"' \
-        "$release" "$root" "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $release main" \
+            chroot "$1" apt-get install --yes --download-only "/debs/${deb##*/}" || exit 1; done; rm -r "$1/debs"' \
+        "$release" "$root" "deb [signed-by=$debian_keys] $(mirror) $release main" \
         >"$work/log" 2>&1 || die "cannot make a Debian $release: $(tail -5 "$work/log")"
 }
 

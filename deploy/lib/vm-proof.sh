@@ -1,10 +1,11 @@
 #!/bin/bash
 # The steps of vm-test.sh in the virtual machine. This script runs in its own namespaces; its processes end with it.
-#   vm-proof.sh BEGAN RELEASE CACHE IMAGES WORK EARLIER NEW    BEGAN: the seconds that vm-test.sh has run
-#                                                       EARLIER, NEW: packages
+#   vm-proof.sh BEGAN RELEASE ARCHITECTURE CACHE IMAGES WORK NEW EARLIER
+#       BEGAN         the seconds that vm-test.sh has run
+#       NEW, EARLIER  packages; the test is the short one if EARLIER is empty
 # shellcheck disable=SC2034,SC2154 # the sourced scripts share some variables
 set -euo pipefail
-SECONDS=$1 release=$2 cache=$3 images=$4 work=$5 earlier=$6 new=$7
+SECONDS=$1 release=$2 architecture=$3 cache=$4 images=$5 work=$6 new=$7 earlier=$8
 lib=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # shellcheck source=say.sh
 . "$lib/say.sh"
@@ -12,6 +13,7 @@ lib=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 . "$lib/vm.sh"
 
 image=busybox:1.36
+service=site
 site=http://127.0.0.1:8080
 server='httpd -f -h /pages'
 # Prints the HTTP status of a ping on a socket. The machine has no curl.
@@ -43,7 +45,7 @@ fails() {
     say "--- containerd"
     vm 'tail -n 15 /var/lib/muster/containerd.log /var/lib/muster/*/containerd.log 2>/dev/null' >&2 || true
     say "--- the service"
-    vm 'timeout 120 muster service ps --no-trunc site' >&2 || true
+    vm "timeout 300 muster service ps --no-trunc $service" >&2 || true
     say "--- refused by AppArmor, and the kernel's last words"
     vm 'journalctl --no-pager --quiet --dmesg --output cat | tail -n 15' >&2 || true
     keep_machine
@@ -84,14 +86,20 @@ goes_on() {
 }
 
 install_package() {
+    step "apt install ./${1##*/}"
     vm "cd /mnt && DEBIAN_FRONTEND=noninteractive apt-get install --quiet --yes ./${1##*/}" >"$work/apt" 2>&1 ||
         fails "apt install ./${1##*/}: $(tail -15 "$work/apt")"
 }
 
-start_service() {
+start_swarm() {
+    step "muster swarm init"
+    vm muster swarm init >"$work/answer" 2>&1 || fails "muster swarm init: $(tail -5 "$work/answer")"
     vm 'mkdir -p /etc/muster/certs.d/docker.io && cat >/etc/muster/certs.d/docker.io/hosts.toml' <<END
 server = "http://$host_address:5000"
 END
+}
+
+start_service() {
     vm "printf 'swordfish' | muster secret create word - && muster network create --driver overlay --opt encrypted inside &&
         muster service create --quiet --name site --publish 8080:80 --network inside \
         --secret word --limit-memory 64M --limit-cpu 0.5 --limit-pids 50 --mount type=volume,source=pages,target=/pages \
@@ -99,6 +107,27 @@ END
         --health-cmd 'wget -q -O /pages/healthy http://127.0.0.1/starts' --health-interval 10s \
         $image sh -c 'echo started >>/pages/starts; exec $server'" >"$work/answer" 2>&1 ||
         fails "muster service create: $(tail -5 "$work/answer")"
+}
+
+# The service of start_service, from a stack file.
+deploy_stack() {
+    service=demo_site
+    vm "printf swordfish >word && muster stack deploy --compose-file - demo" >"$work/answer" 2>&1 <<END ||
+services:
+  site:
+    image: $image
+    command: [sh, -c, "echo started >>/pages/starts; exec $server"]
+    ports: ["8080:80"]
+    networks: [inside]
+    secrets: [word]
+    volumes: [pages:/pages]
+    healthcheck: {test: "wget -q -O /pages/healthy http://127.0.0.1/starts", interval: 30s}
+    deploy: {resources: {limits: {memory: 64M, cpus: "0.5", pids: 50}}}
+networks: {inside: {driver_opts: {encrypted: ""}}}
+secrets: {word: {file: word}}
+volumes: {pages: {}}
+END
+        fails "muster stack deploy: $(tail -5 "$work/answer")"
 }
 
 check_service() {
@@ -111,10 +140,47 @@ check_service() {
     has "limit of processes" 50 "cat $cgroup/pids.max"
     has "AppArmor" "muster-default (enforce)" "cat /proc/$pid/attr/current"
     has "secret" swordfish "cat /proc/$pid/root/run/secrets/word"
-    has "state" Running "muster service ps --filter desired-state=running --format '{{.CurrentState}}' site | cut -d' ' -f1"
+    has "state" Running "muster service ps --filter desired-state=running --format '{{.CurrentState}}' $service | cut -d' ' -f1"
     has "encryption" WireGuard "muster node inspect --format '{{.Description.Encryption}}' self"
     wait_until 300 answers healthy >"$work/answer" || fails "the health check has not run"
     step "  health check: runs in the container"
+}
+
+short_test() {
+    local cache_file=/usr/lib/muster/lib/cli/cache/muster.jsa
+    install_package "$new"
+    has "start-up cache" used "MUSTER_JAVA_OPTS=-Xshare:on muster --version >/dev/null && [ -s $cache_file ] && echo used"
+    start_swarm
+    step "a stack with limits, a secret, a health check, a volume, an encrypted network and a published port"
+    deploy_stack
+    check_service
+    has "seccomp" 2 "awk '/^Seccomp:/ { print \$2 }' /proc/\$(pgrep -xf '$server')/status"
+    has "volume" started "cat \$(muster volume inspect --format '{{.Mountpoint}}' demo_pages)/starts"
+    has "exec" "aarch64 swordfish" "muster exec $service.1 sh -c 'echo \$(uname -m) \$(cat /run/secrets/word)'"
+    has "service by name" started "muster exec $service.1 wget -q -O - http://site/starts"
+    has "stack traces in the daemon's log" 0 "journalctl --quiet --unit musterd --output cat | grep -cE '^\s+at '"
+}
+
+long_test() {
+    install_package "$earlier"
+    start_swarm
+    step "a service with limits, a secret, a health check, a volume, an encrypted network and a published port"
+    start_service
+    check_service
+    process=$(site_process) begun=$(starts)
+
+    install_package "$new"
+    goes_on "after the upgrade"
+
+    step "systemctl restart musterd"
+    vm systemctl restart musterd || fails "systemctl restart musterd"
+    goes_on "after the restart of the daemon"
+
+    step "reboot"
+    vm_reboot 900 || fails "the machine does not come back: $(tail -5 "$work/console")"
+    check_service
+    [ "$(starts)" = $((begun + 1)) ] || fails "after the reboot the volume has lost what was in it"
+    step "  volume: kept"
 }
 
 trap 'exit 130' INT TERM # the first process of a namespace ignores signals that it does not handle
@@ -122,36 +188,15 @@ ip link set lo up
 step "machine: boots (without KVM it is very slow: each command of muster takes most of a minute)"
 registry_start
 mkdir "$work/packages"
-cp "$earlier" "$new" "$work/packages/"
+cp ${earlier:+"$earlier"} "$new" "$work/packages/"
 vm_start "$work/packages"
-step "machine: $(vm '. /etc/os-release; echo "$PRETTY_NAME, kernel $(uname -r)"')"
-
-step "apt install ./${earlier##*/}"
-install_package "$earlier"
-step "muster swarm init"
-vm muster swarm init >"$work/answer" 2>&1 || fails "muster swarm init: $(tail -5 "$work/answer")"
-step "a service with limits, a secret, a health check, a volume, an encrypted network and a published port"
-start_service
-check_service
-process=$(site_process) begun=$(starts)
-
-step "upgrade: apt install ./${new##*/}"
-install_package "$new"
-goes_on "after the upgrade"
-
-step "systemctl restart musterd"
-vm systemctl restart musterd || fails "systemctl restart musterd"
-goes_on "after the restart of the daemon"
-
-step "reboot"
-vm_reboot 900 || fails "the machine does not come back: $(tail -5 "$work/console")"
-check_service
-[ "$(starts)" = $((begun + 1)) ] || fails "after the reboot the volume has lost what was in it"
-step "  volume: kept"
+step "machine: $(vm '. /etc/os-release; echo "$PRETTY_NAME, kernel $(uname -r), pages of $(getconf PAGESIZE) bytes"')"
+if [ -n "$earlier" ]; then long_test; else short_test; fi
 
 step "apt remove muster"
 vm 'DEBIAN_FRONTEND=noninteractive apt-get remove --quiet --yes muster' >"$work/apt" 2>&1 || fails "apt remove: $(tail -15 "$work/apt")"
 has "processes left" 0 "pgrep -fc 'MusterdMain|containerd-shim|$server'"
+has "program" gone '[ -e /usr/lib/muster ] || echo gone'
 has "state" kept '[ -e /var/lib/muster ] && echo kept'
 step "apt purge muster"
 vm 'DEBIAN_FRONTEND=noninteractive apt-get purge --quiet --yes muster' >"$work/apt" 2>&1 || fails "apt purge: $(tail -15 "$work/apt")"

@@ -1,11 +1,13 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # the caller sets what this needs, and uses what this sets
-# A virtual machine and its registry, in a network namespace where there is nothing else. Needs $cache and $work; sourced after say.sh.
+# A virtual machine and its registry, in a network namespace where there is nothing else. Needs $architecture, $cache and $work;
+# sourced after say.sh.
 
 host_address=10.0.2.2 # this machine, as seen from the virtual one
 ssh_port=2222
 
 # The timeout of commands in the machine, in seconds; a command that takes longer is considered hung.
 longest=900
+if [ "$architecture" = arm64 ]; then longest=2400; fi
 
 ssh_options=(-q -i "$cache/key" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o ConnectTimeout=30
     -o ControlMaster=auto -o ControlPath="$work/ssh" -o ControlPersist=yes -o ServerAliveInterval=30 -o ServerAliveCountMax=10)
@@ -43,27 +45,32 @@ boots() {
 # vm_start DIRECTORY: its files are in the machine's /mnt, on a second disk: ssh is slow there.
 vm_start() {
     mke2fs -q -t ext4 -d "$1" "$work/packages.disk" 1G >"$work/qemu" 2>&1 || die "cannot make a disk of $1: $(tail -3 "$work/qemu")"
-    boot -accel kvm
+    if [ "$architecture" = arm64 ]; then
+        # The processor of most Arm servers for rent. It lacks pointer authentication and SVE, which are very slow to emulate.
+        boot ttyAMA0 qemu-system-aarch64 -machine virt,gic-version=3 -cpu neoverse-n1
+    else
+        boot ttyS0 qemu-system-x86_64 -cpu max -accel kvm
+    fi
     if kvm_has_failed; then
         step "machine: KVM does not work on this host, so the processor is emulated"
         kill "$machine"
         wait "$machine" || true
-        boot
+        boot ttyS0 qemu-system-x86_64 -cpu max
     fi
     vm mount -o ro /dev/vdb /mnt
 }
 
-# boot [QEMU-OPTION...]: the disk stays as it is, and what the machine writes is lost when it ends. Without no_timer_check, the kernel
-# would take a busy host for a broken timer.
+# boot CONSOLE QEMU [OPTION...]: the disk stays as it is, and what the machine writes is lost when it ends. Without no_timer_check,
+# the kernel would take a busy host for a broken timer.
 boot() {
     : >"$work/qemu"
-    qemu-system-x86_64 "$@" -accel tcg,thread=multi -cpu max -smp 2 -m 3072 \
+    "${@:2}" -accel tcg,thread=multi -smp 2 -m 3072 \
         -kernel "$cache/kernel" -initrd "$cache/initrd" \
-        -append "root=/dev/vda rw console=ttyS0 no_timer_check" \
+        -append "root=/dev/vda rw console=$1 no_timer_check" \
         -drive "file=$cache/disk,format=raw,if=virtio,snapshot=on,cache=unsafe" \
         -drive "file=$work/packages.disk,format=raw,if=virtio,readonly=on" \
         -netdev "user,id=wire,hostfwd=tcp:127.0.0.1:$ssh_port-:22,hostfwd=tcp:127.0.0.1:8080-:8080" \
-        -device virtio-net-pci,netdev=wire -device virtio-rng-pci \
+        -device virtio-net-pci,netdev=wire,romfile= -device virtio-rng-pci \
         -nodefaults -display none -serial "file:$work/console" </dev/null >"$work/qemu" 2>&1 &
     machine=$!
     wait_until 900 boots >"$work/boot" || die "the machine does not boot: $(tail -5 "$work/qemu" "$work/console")"
