@@ -17,7 +17,7 @@ wanted=(
     containerd:containerd containerd:ctr runc:runc crun:crun nftables:nft iproute2:ip iproute2:bridge kmod:modprobe
     tini:tini util-linux:nsenter procps:ps openssl:openssl curl:curl jq:jq maven:mvn
     docker-registry:docker-registry apache2-utils:htpasswd skopeo:skopeo nginx:nginx dnsmasq-base:dnsmasq
-    wireguard-tools:wg wireguard-go:wireguard-go
+    wireguard-tools:wg wireguard-go:wireguard-go debian-archive-keyring:/usr/share/doc/debian-archive-keyring
 )
 wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox apparmor:apparmor_parser shellcheck:shellcheck iputils-ping:ping zsh:zsh
     binutils:strip lintian:lintian openssh-server:sshd sudo:sudo python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
@@ -26,8 +26,9 @@ wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox appar
     ufw:ufw firewalld:firewalld ethtool:ethtool libusrsctp-examples:/usr/share/doc/libusrsctp-examples
     gcc-x86-64-linux-gnu:x86_64-linux-gnu-gcc gcc-aarch64-linux-gnu:aarch64-linux-gnu-gcc libc6-dev-amd64-cross:/usr/x86_64-linux-gnu/include/sys
     libc6-dev-arm64-cross:/usr/aarch64-linux-gnu/include/sys libseccomp-dev:/usr/share/doc/libseccomp-dev libnftables-dev:/usr/include/nftables
-    libssl-dev:/usr/include/openssl)
-wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh)
+    libssl-dev:/usr/include/openssl binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip)
+wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh
+    binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip qemu-system-arm:qemu-system-aarch64 qemu-user-static:qemu-aarch64-static arch-test:arch-test)
 
 jdk_package=openjdk-$least_jdk-jdk-headless
 lists_are_new=
