@@ -30,6 +30,7 @@ wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox appar
 wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip qemu-system-arm:qemu-system-aarch64 qemu-user-static:qemu-aarch64-static arch-test:arch-test)
 
+# shellcheck disable=SC2154 # set in lib/jdk.sh
 jdk_package=openjdk-$least_jdk-jdk-headless
 lists_are_new=
 policy=/usr/sbin/policy-rc.d
