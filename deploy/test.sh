@@ -81,13 +81,17 @@ clusters() {
 # The classes of one job hand their cluster on to each other. The last job has every class that is in no other job.
 of_clients='managers[.]UpgradeIT|(monitoring|workers)[.].*|clients[.](?!Containers|NodeSettings|Ssh).*'
 of_managers='clients[.](Containers|NodeSettings)IT|managers[.](?!Upgrade|FullDisk).*|(keys|recovery)[.].*'
-of_packages='(guide|dashboard|trust|faults|life)[.].*'
+of_packages='(guide|dashboard|trust|faults|life|tutorial)[.].*'
 cluster_clients() { clusters clients "$of_clients"; }
 cluster_managers() { clusters managers "$of_managers"; }
 cluster_guide() { clusters guide 'guide[.].*'; }
 cluster_dashboard() { clusters browser 'dashboard[.].*'; }
 cluster_trust() { clusters trust 'trust[.].*'; }
 cluster_faults() { clusters faults 'faults[.].*'; }
+cluster_tutorial() {
+    await_job test_package_build
+    clusters tutorial 'tutorial[.].*'
+}
 cluster_life() { junit life integration-tests "$on_cluster" 'life[.].*'; }
 cluster_others() {
     local module
@@ -97,11 +101,11 @@ cluster_others() {
     done
 }
 
-# In each list the longest job comes first, so that the lanes end together.
+# In each list the longest job comes first, so that the lanes end together. The package is built first, because two jobs wait for it.
 linters="test_scripts test_other_languages test_monitoring test_jdk test_repetition"
-computing="test_simulation test_package_build test_sim_script"
+computing="test_package_build test_simulation test_sim_script"
 units="test_manager test_worker test_overlay ${all:+test_other_runtimes} test_other_modules"
-on_clusters="cluster_managers cluster_clients cluster_guide cluster_dashboard cluster_others cluster_faults cluster_trust test_package"
+on_clusters="cluster_managers cluster_clients cluster_tutorial cluster_guide cluster_dashboard cluster_others cluster_faults cluster_trust test_package"
 
 need_root
 "$deploy/host-setup.sh" --tests

@@ -217,6 +217,11 @@ public final class TestCluster implements AutoCloseable {
         return exec("" + host, command);
     }
 
+    /** The same, for a command that may take longer than most. */
+    public Run on(int host, Duration bound, String... command) {
+        return Run.command(bound, words("" + host, command));
+    }
+
     /** Runs a command outside the cluster, where its users are. */
     public Run outside(String... command) {
         return exec(OUTSIDE, command);
