@@ -165,7 +165,7 @@ class SwarmTest(unittest.TestCase):
     def test_private_registry(self) -> None:
         data = self.client.images.get_registry_data(PRIVATE_IMAGE)
         self.assertTrue(data.id.startswith("sha256:"))
-        self.assertTrue(data.has_platform("linux/amd64"))
+        self.assertTrue(data.has_platform("linux/" + self.client.version()["Arch"]))
         service = self.client.services.create(PRIVATE_IMAGE, "sleep", args=["3600"], name="py-private")
         self.addCleanup(service.remove)
         eventually(lambda: len(self.running(service)) == 1, "the task has its image")
