@@ -35,8 +35,7 @@ class HostsIT {
     @Test
     @Order(1)
     void aHostWithAClosedPortFailsWhileAnotherJoins() throws IOException {
-        for (String name : List.of("muster_", "muster-docker_")) {
-            String file = deb.getFileName().toString().replace("muster_", name);
+        for (String file : List.of(deb.getFileName().toString(), "muster-docker_" + version + "_all.deb")) {
             Files.copy(deb.resolveSibling(file), cluster.file(1, "/root/" + file));
         }
         cluster.type(1, "apt-get install --yes ./muster*.deb && muster swarm init --autolock")

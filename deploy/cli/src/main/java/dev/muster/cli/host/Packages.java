@@ -97,7 +97,7 @@ record Packages(Path place, List<Deb> files) {
                     .filter(deb -> !deb.name().equals(MAIN) && deb.version().equals(main.version()) && deb.fits(host))
                     .findFirst()
                     .orElseThrow(() -> new CommandFailure("it also has the package muster-docker: put muster-docker_"
-                            + main.version() + "_" + host.architecture() + ".deb beside " + main.file())));
+                            + main.version() + "_all.deb beside " + main.file())));
         }
         return all;
     }

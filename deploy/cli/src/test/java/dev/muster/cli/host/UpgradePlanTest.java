@@ -68,7 +68,7 @@ class UpgradePlanTest {
     @Test
     void theDockerPackageIsUpgradedToo() {
         HostFacts host = member(4, "muster=" + OLD, "muster-docker=" + OLD);
-        refuses(host, "put muster-docker_" + NEW + "_amd64.deb beside");
+        refuses(host, "put muster-docker_" + NEW + "_all.deb beside");
         Deb docker = deb("muster-docker", NEW, "amd64");
         var plan = UpgradePlan.of(packages(deb(NEW), deb("muster-docker", BUILD, "amd64"), docker));
         assertThat(plan.decide(host, Optional.empty(), NODES).install()).containsExactly(deb(NEW), docker);
