@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceResponse;
+import dev.muster.api.GetTaskResponse;
 import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
@@ -134,12 +135,14 @@ class StackDiffTest {
                 ControlCalls.serviceLogs(),
                 "{}",
                 message("messages { line: \"no config\" }", ServiceLogsResponse.class));
+        daemon.on(ControlCalls.getTask(), message("task { status { err: \"exit 3\" } }", GetTaskResponse.class));
         Run run = deploys(
                 "--detach=false",
                 "update_status { state: PAUSED message: \"m\" } update_progress { failed_tasks: \"t\" }",
                 "");
         assertThat(run.status()).isOne();
-        assertThat(run.err()).isEqualTo("s_web: service update paused: m\nIts last output:\n  no config\n");
+        assertThat(run.err())
+                .isEqualTo("s_web: service update paused: m\nIts error: exit 3\nIts last output:\n  no config\n");
     }
 
     @Test

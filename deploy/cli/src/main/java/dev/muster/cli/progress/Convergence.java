@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Tracks how far a service has converged to its spec. There is one instance per wait; it receives snapshots in order,
@@ -33,6 +34,9 @@ final class Convergence {
     /** The steps from new to running. Docker's clients show "allocated", which is part of "pending" in Muster. */
     private static final List<String> STEPS =
             List.of("new", "allocated", "pending", "assigned", "accepted", "preparing", "ready", "starting", "running");
+
+    /** A rollback keeps no list of the tasks that failed: only its message names one. */
+    private static final Pattern FAILED_TASK = Pattern.compile("termination of task (\\w+)");
 
     private static final int STATE_WIDTH = 9;
     private static final String FULL = "[==================================================>]";
@@ -119,7 +123,11 @@ final class Convergence {
                         ? Optional.of(new View.End.Failed(
                                 "service rolled back" + rollbackCause + "\nSee `muster service ps --no-trunc "
                                         + service.getSpec().getAnnotations().getName() + "`.",
-                                Optional.empty()))
+                                FAILED_TASK
+                                        .matcher(rollbackCause)
+                                        .results()
+                                        .map(task -> task.group(1))
+                                        .findFirst()))
                         : Optional.empty();
             }
             // An update may complete with failed tasks, and tasks may be lost afterwards.

@@ -1,6 +1,7 @@
 package dev.muster.cli.progress;
 
 import dev.muster.api.ControlCalls;
+import dev.muster.api.GetTaskRequest;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
 import dev.muster.api.ServiceLogsRequest;
@@ -20,10 +21,28 @@ record LastOutput(Invocation invocation) {
         return end instanceof View.End.Failed failed ? new View.End.Failed(message(failed), failed.task()) : end;
     }
 
-    /** The message of the failure, followed by the task's last output. */
+    /** The message of the failure, followed by the task's error unless it has that already, and by its last output. */
     String message(View.End.Failed failed) {
         String words = failed.task().map(this::ask).orElse("");
-        return failed.message() + (words.isEmpty() ? "" : "\nIts last output:" + words);
+        String error = failed.task().map(this::error).orElse("");
+        return failed.message()
+                + (failed.message().contains(error) ? "" : "\nIts error: " + error)
+                + (words.isEmpty() ? "" : "\nIts last output:" + words);
+    }
+
+    /** The first line only, as other messages quote it. Empty if the task cannot be read. */
+    private String error(String task) {
+        try {
+            var request = GetTaskRequest.newBuilder().setId(task).build();
+            String error = invocation
+                    .call(ControlCalls.getTask(), request)
+                    .getTask()
+                    .getStatus()
+                    .getErr();
+            return error.lines().findFirst().orElse("");
+        } catch (DaemonFailure | UnreachableFailure _) {
+            return "";
+        }
     }
 
     private String ask(String task) {

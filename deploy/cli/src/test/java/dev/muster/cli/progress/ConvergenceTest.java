@@ -193,13 +193,12 @@ class ConvergenceTest {
     @Test
     void anUpdateThatWasRolledBackIsAFailureButNotOfALaterDeploy() {
         Task running = task(1, TaskState.TASK_RUNNING);
-        observe(with(service(1), UpdateStatus.State.ROLLBACK_STARTED, "why"), 0, running);
+        observe(with(service(1), UpdateStatus.State.ROLLBACK_STARTED, "termination of task t9"), 0, running);
         Service back = with(service(1), UpdateStatus.State.ROLLBACK_COMPLETED, "rollback completed");
-        assertThat(observe(back, 1, running).end())
-                .containsInstanceOf(End.Failed.class)
-                .get()
-                .asString()
-                .contains("service rolled back: why");
+        assertThat(observe(back, 1, running).end()).get().isInstanceOfSatisfying(End.Failed.class, failed -> {
+            assertThat(failed.message()).startsWith("service rolled back: termination of task t9");
+            assertThat(failed.task()).contains("t9");
+        });
 
         var later = new Convergence(false);
         later.observe(new Snapshot(back, List.of(running), NODES), 0);
