@@ -3,12 +3,12 @@
 
 source_tree() { (cd "$deploy/.." && pwd); }
 
-# Whether a source or a build file is newer than the last build.
+# Whether the last build is of another commit, which its jars name, or a source or a build file is newer.
 needs_build() {
     local tree stamp
     tree=$(source_tree)
     stamp=$tree/deploy/target/built-by-scripts
-    [ -e "$stamp" ] || return 0
+    [ "$(cat "$stamp" 2>/dev/null)" = "$(commit_name)" ] || return 0
     [ -n "$(find "$tree" -name target -prune -o -name .git -prune -o \
         \( -path '*/src/main/*' -o -name pom.xml \) -newer "$stamp" -type f -print -quit)" ]
 }
@@ -53,6 +53,7 @@ build_with() {
     rm -f "$tree"/deploy/{cli,node}/target/{,lib/}muster-*.jar
     started=$(mktemp)
     commit=$(commit_name)
+    printf '%s\n' "$commit" >"$started"
     # The same commit gives the same jars, whenever it is built.
     time=$(commit_time)
     # Maven's own libraries need these, or the JDK warns. They are not in .mvn/jvm.config, where an older JDK would refuse them
