@@ -141,7 +141,7 @@ up() {
     all_nodes power_on
     if [ "$images" = yes ]; then
         step "demo images"
-        "$deploy/../integration-tests/images/build.sh" "$(image_cache)"
+        SECONDS=$SECONDS "$deploy/../integration-tests/images/build.sh" "$(image_cache)"
         push_images "$(image_cache)"
     fi
     if [ "$until" = bare ]; then return; fi

@@ -24,7 +24,8 @@ stack_file=$deploy/examples/guide/docker-stack.yml
 workers=(node-2 node-3)
 converge_within=300
 
-cluster() { "$deploy/cluster.sh" "$1" --dir "$dir" "${@:2}"; }
+# With SECONDS, the times of its progress lines go on from ours.
+cluster() { SECONDS=$SECONDS "$deploy/cluster.sh" "$1" --dir "$dir" "${@:2}"; }
 
 # The command line on node 1, as its user would type it there.
 muster() { timeout 120 "$commands/muster" -H "unix://$dir/node-1/muster.sock" "$@"; }
@@ -44,9 +45,11 @@ tear_down() {
 
 show_failure() {
     local i
-    say "--- services and tasks"
-    muster stack services "$stack" >&2 || true
-    muster stack ps --no-trunc "$stack" >&2 || true
+    if [ -S "$dir/node-1/muster.sock" ]; then
+        say "--- services and tasks"
+        muster stack services "$stack" >&2 || true
+        muster stack ps --no-trunc "$stack" >&2 || true
+    fi
     for i in 1 2 3; do
         if [ -e "$dir/node-$i/log" ]; then
             say "--- the end of musterd's log on node-$i"
