@@ -59,7 +59,10 @@ public record Console(
     }
 
     public void warn(String line) {
+        // At once, and in order: the command may go on to wait for minutes.
+        out.flush();
         err.print(line);
         err.print('\n');
+        err.flush();
     }
 }
