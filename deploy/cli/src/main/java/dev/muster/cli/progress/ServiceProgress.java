@@ -138,9 +138,9 @@ final class ServiceProgress {
         String state = last.end()
                 .map(end -> switch (end) {
                     case View.End.Done(String message) -> message.isEmpty() ? "converged" : message;
-                    // The rest of the message is printed at the end.
+                    // The whole message is printed at the end.
                     case View.End.Failed failed ->
-                        failed.message().lines().findFirst().orElse("");
+                        failed.message().lines().findFirst().orElse("").replaceFirst("^service ([a-z ]+): .*", "$1");
                 })
                 .orElse(last.converged() ? "checking that they keep running" : problem);
         return new View.Line(name, overall + (overall.isEmpty() || state.isEmpty() ? "" : ", ") + state + notes);
