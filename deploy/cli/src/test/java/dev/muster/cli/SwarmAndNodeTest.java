@@ -67,6 +67,8 @@ class SwarmAndNodeTest {
 
             To add a manager to this swarm, run 'muster swarm join-token manager' and follow the instructions.
 
+            To install Muster on other hosts and add them over ssh, run 'muster node add USER@HOST'.
+
             """, ""));
         assertThat(daemon.sent(NodeCalls.init())).isEqualTo(message("""
             listen_address: "0.0.0.0:2377" advertise_address: "10.0.0.1" availability: AVAILABILITY_DRAIN

@@ -54,7 +54,7 @@ class SwarmLockTest {
     void initWithAutolockShowsTheKey() {
         aCluster("");
         daemon.on(NodeCalls.init(), message("node_id: \"n1\"", InitResponse.class));
-        assertThat(daemon.run("swarm init --autolock").out()).endsWith("instructions.\n\n" + KEY_TEXT);
+        assertThat(daemon.run("swarm init --autolock").out()).endsWith("USER@HOST'.\n\n" + KEY_TEXT);
         var request = daemon.sent(NodeCalls.init());
         assertThat(request.getAutolock()).isTrue();
         assertThat(request.getSpec().getAutolock()).isTrue();

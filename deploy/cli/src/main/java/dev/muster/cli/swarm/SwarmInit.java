@@ -115,6 +115,8 @@ final class SwarmInit {
             invocation.print(SwarmCommands.joinText("worker", token, SwarmCommands.managerAddress(invocation)) + "\n");
             invocation.print(
                     "To add a manager to this swarm, run 'muster swarm join-token manager' and follow the instructions.\n");
+            invocation.print(
+                    "To install Muster on other hosts and add them over ssh, run 'muster node add USER@HOST'.\n");
         } finally {
             if (flags.is("autolock")) {
                 SwarmLock.show(invocation);
