@@ -4,6 +4,10 @@
 export LC_ALL=C DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
 version=$1
 shift
+# An earlier run may still be installing. Once it has ended, any such folder is left over from a power failure.
+exec 9>/run/muster-package.lock
+flock 9
+rm -rf /var/tmp/muster-package.*
 work=$(mktemp -d /var/tmp/muster-package.XXXXXX) || exit 1
 trap 'rm -rf "$work"' EXIT
 # An installation that has begun goes on to its end when the caller is gone: dpkg must not stop halfway.
@@ -18,7 +22,7 @@ fail() {
 # A new cloud host updates itself for some minutes, and holds apt's locks meanwhile. apt can wait for only one of them.
 when_unlocked() {
     tries=150
-    until setsid --wait "$@" </dev/null >"$work/log" 2>&1; do
+    until setsid --wait "$@" </dev/null >"$work/log" 2>&1 9>&-; do
         grep -q 'Could not get lock\|lock was locked\|is locked by' "$work/log" || return 1
         tries=$((tries - 1))
         [ "$tries" -gt 0 ] || fail "another program has held apt's lock for five minutes:"
@@ -46,6 +50,7 @@ repair_and_install() {
 }
 
 : >"$work/log"
+needed=
 for package; do
     name=${package%:*} bytes=${package#*:}
     head -c "$bytes" >"$work/$name.deb"
@@ -53,8 +58,10 @@ for package; do
     # shellcheck disable=SC2016 # dpkg's variables
     found=$(dpkg-deb --show --showformat '${Package} ${Version}' "$work/$name.deb" 2>"$work/log") || fail "the package is damaged:"
     [ "$found" = "$name $version" ] || fail "the file has the name of $name $version, but contains $found"
+    # shellcheck disable=SC2016 # dpkg's variables
+    [ "$(dpkg-query --show --showformat '${db:Status-Status} ${Version}' "$name" 2>/dev/null)" = "installed $version" ] || needed=yes
 done
-if [ $# -gt 0 ]; then install_packages || repair_and_install; fi
+if [ -n "$needed" ]; then install_packages || repair_and_install; fi
 
 # The package restarts the daemon, unless the host's policy-rc.d forbids it.
 daemon=$(systemctl show --property MainPID --value musterd)
