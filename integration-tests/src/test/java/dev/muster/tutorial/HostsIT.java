@@ -46,6 +46,8 @@ class HostsIT {
                                 + " add rule inet wall in udp dport 4789 drop'")
                 .ok();
 
+        Path leftOver = Files.createDirectory(cluster.file(2, "/var/tmp/muster-package.earlier"));
+
         Run add = add("--label zone=b deploy@%2$s root@%3$s root@%2$s:22 root@%2$s:2222");
 
         assertThat(add.exit()).as("%s", add).isEqualTo(1);
@@ -57,7 +59,9 @@ class HostsIT {
                         line -> assertThat(line)
                                 .startsWith(cluster.address(3))
                                 .contains("not joined: 4789/udp does not arrive"),
+                        line -> assertThat(line).endsWith("Open the ports, and run the command again"),
                         line -> assertThat(line).contains(":2222", "not joined: ", "Connection refused"));
+        assertThat(leftOver).doesNotExist();
         assertThat(add.err()).contains(":22: this is the same host as " + cluster.address(2));
         assertThat(cluster.type(1, NODES).lines()).containsExactly("node-1 Ready Leader", "node-2 Ready");
         assertThat(cluster.type(1, "muster node inspect --format '{{.Spec.Labels.zone}}' node-2")
@@ -104,7 +108,10 @@ class HostsIT {
 
         assertThat(add.exit()).as("%s", add).isEqualTo(1);
         assertThat(add.out())
-                .contains("already a member, as node-2\n", "but a manager: use 'muster node demote node-3'");
+                .contains(
+                        "already a member, as node-2\n",
+                        "not changed: it is a member",
+                        "but a manager: use 'muster node demote node-3'");
         assertThat(cluster.type(1, specs).lines()).isEqualTo(before);
         assertThat(onEachHost(DAEMON)).isEqualTo(daemons);
     }

@@ -26,6 +26,9 @@ record AddPlan(
         Packages packages,
         VersionResponse manager) {
 
+    /** How the refusal of a host begins that has joined before. */
+    static final String MEMBER = "it is a member already";
+
     sealed interface Step {}
 
     /** The host is a node of the cluster already. */
@@ -76,13 +79,13 @@ record AddPlan(
                 .filter(node -> node.getId().equals(daemon.getNodeId()))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure("it belongs to another cluster, or was removed from this one:"
-                        + " 'muster swarm leave' there takes it out")));
+                        + " 'muster swarm leave' there takes it out (with --force on a manager)")));
     }
 
     /** Labels that a member lacks are added, because an interrupted run may have left them out. Nothing else changes. */
     private void requireAsWanted(Node node, HostFacts host) {
         String name = Nodes.name(node);
-        String member = "it is a member already, as " + name + ", but ";
+        String member = MEMBER + ", as " + name + ", but ";
         if (role.isPresent() && role.get() != node.getSpec().getRole()) {
             throw new CommandFailure(member
                     + (role.get() == NodeRole.ROLE_MANAGER
@@ -157,7 +160,8 @@ record AddPlan(
         Packages.requireApt(host);
         return packages.toInstall(
                 best.orElseThrow(() -> packages.missing(
-                        "a package of the cluster's version " + release + " for " + host.architecture())),
+                        "a package of the cluster's version " + release + " for " + host.architecture(),
+                        ", or bring the cluster to a later version with 'muster node upgrade' first")),
                 host);
     }
 

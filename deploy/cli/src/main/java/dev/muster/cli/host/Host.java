@@ -107,6 +107,10 @@ record Host(Optional<Target> target, LongSupplier nanos) {
                 return said.lines().toList().getLast() + " " + login
                         + " must work without a question: use a key, and ssh-add if it has a passphrase";
             }
+            if (!said.startsWith("ssh:")) {
+                return "the connection ended during " + what + (said.isEmpty() ? "" : " (" + said + ")")
+                        + ": run the command again";
+            }
         }
         if (said.lines()
                 .anyMatch(line -> line.matches("sudo.*(password|authentication|terminal|tty).*|.*sudo: not found"))) {

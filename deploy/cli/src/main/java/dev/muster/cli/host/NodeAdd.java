@@ -88,9 +88,9 @@ public final class NodeAdd {
                 new AdvertiseAddress(invocation.text("advertise-addr")),
                 Packages.of(invocation),
                 invocation.call(NodeCalls.version(), VersionRequest.getDefaultInstance()));
-        var report = new Report(
-                invocation.console(), targets.stream().map(Target::name).toList());
-        try (var nodes = new Nodes(invocation)) {
+        try (var report = new Report(
+                        invocation.console(), targets.stream().map(Target::name).toList());
+                var nodes = new Nodes(invocation)) {
             return new NodeAdd(invocation, plan, nodes, report).add(targets);
         }
     }
@@ -114,7 +114,8 @@ public final class NodeAdd {
             switch (started.get(i).get().then(Supplier::get)) {
                 case Attempt.Done<String>(String text) -> report.result(name, text);
                 case Attempt.Failed<String>(String reason) -> {
-                    report.result(name, "not joined: " + reason);
+                    report.result(
+                            name, (reason.startsWith(AddPlan.MEMBER) ? "not changed: " : "not joined: ") + reason);
                     status = 1;
                 }
             }
@@ -202,7 +203,8 @@ public final class NodeAdd {
                 PortCheck.Findings ports = PortCheck.run(cluster, daemon, address, role);
                 ports.warnings().forEach(warning -> report.warning(target.name(), warning));
                 if (!ports.errors().isEmpty()) {
-                    throw new CommandFailure(String.join("\n", ports.errors()));
+                    throw new CommandFailure(String.join("\n", ports.errors())
+                            + "\nMuster runs there, in no cluster. Open the ports, and run the command again");
                 }
             }
             var request = JoinRequest.newBuilder()

@@ -80,10 +80,11 @@ public final class NodeUpgrade {
             Node self = NodeNames.get(invocation, "self");
             var hosts = new UpgradeHosts(invocation.daemon().address(), self, user);
             List<Way> ways = targets.isEmpty() ? hosts.ofNodes(all) : hosts.ofArguments(targets);
-            var report = new Report(
-                    invocation.console(), ways.stream().map(Way::name).toList());
-            var upgrade = new NodeUpgrade(invocation, plan, nodes, report);
-            upgrade.upgrade(upgrade.check(ways, all, Nodes.managerIp(self)));
+            try (var report = new Report(
+                    invocation.console(), ways.stream().map(Way::name).toList())) {
+                var upgrade = new NodeUpgrade(invocation, plan, nodes, report);
+                upgrade.upgrade(upgrade.check(ways, all, Nodes.managerIp(self)));
+            }
             return 0;
         }
     }

@@ -103,12 +103,12 @@ record Packages(Path place, List<Deb> files) {
     }
 
     /** The failure for a package that is not there. */
-    CommandFailure missing(String wanted) {
+    CommandFailure missing(String wanted, String alternative) {
         String found = files.stream()
                 .filter(deb -> deb.name().equals(MAIN))
                 .map(deb -> deb.version() + " for " + deb.architecture())
                 .collect(Collectors.joining(", "));
         return new CommandFailure("it needs " + wanted + ", and " + place + " has "
-                + (found.isEmpty() ? "no package" : "only " + found) + ": give it with --package");
+                + (found.isEmpty() ? "no package" : "only " + found) + ": give that one with --package" + alternative);
     }
 }

@@ -73,7 +73,7 @@ record UpgradePlan(Packages packages, PackageVersion version) {
         Deb deb = packages.fitting(host).stream()
                 .filter(one -> one.version().equals(version))
                 .findFirst()
-                .orElseThrow(() -> packages.missing("muster_" + version + "_" + host.architecture() + ".deb"));
+                .orElseThrow(() -> packages.missing("muster_" + version + "_" + host.architecture() + ".deb", ""));
         return new Step(node, from, packages.toInstall(deb, host), true, locked);
     }
 

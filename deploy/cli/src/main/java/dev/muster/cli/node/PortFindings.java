@@ -85,7 +85,7 @@ final class PortFindings {
      * @param opensLater the reporter's daemon adds a rule for this port to its firewall when it needs the port
      */
     private void add(Node node, PortFault fault, boolean byHost, boolean opensLater) {
-        String reporter = byHost ? "the new host" : "the node";
+        String reporter = byHost ? "the new host" : "that node";
         String incoming = byHost ? "arrive from" : "arrive at";
         var wording = switch (fault.getKind()) {
             case NOT_ARRIVED, UNRECOGNIZED -> new Wording(true, incoming, "");

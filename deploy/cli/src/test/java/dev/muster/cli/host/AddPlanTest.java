@@ -74,6 +74,7 @@ class AddPlanTest {
                 plan(deb(NEXT), deb("muster", BUILD, "arm64")),
                 host(5),
                 "version 0.1.0 for amd64, and /debs has only " + NEXT + " for amd64, " + BUILD + " for arm64");
+        refuses(plan(deb(NEXT)), host(5), "'muster node upgrade' first");
     }
 
     @Test

@@ -136,7 +136,7 @@ class PortCheckTest {
                 .containsExactly(
                         "4889/udp does not arrive from node-1 and node-2",
                         "4889/udp does not arrive at node-1 (the new host cannot send: why)",
-                        "4889/udp does not arrive at node-2 (dropped by the node's firewall)");
+                        "4889/udp does not arrive at node-2 (dropped by that node's firewall)");
     }
 
     @Test
