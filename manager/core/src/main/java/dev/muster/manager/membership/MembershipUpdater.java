@@ -30,6 +30,9 @@ public final class MembershipUpdater {
     /** The delay after a step that failed or cannot be taken now. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
+    /** A new manager needs some seconds until it listens, so that many failed probes are not logged. */
+    private static final int QUIET_PROBES = 10;
+
     private final LeaderTerm term;
     private final RaftGroup group;
     private final ManagerProbe probe;
@@ -40,6 +43,7 @@ public final class MembershipUpdater {
     private final Writer writer;
     private String lastProblem = "";
     private String lastProbed = "";
+    private int failedProbes;
 
     /**
      * @param address HOST:PORT of this manager's gRPC
@@ -166,8 +170,8 @@ public final class MembershipUpdater {
         var unreachable =
                 probe.problem(add.nodeId(), add.address()).or(() -> probe.problem(add.nodeId(), add.raftAddress()));
         if (unreachable.isPresent()) {
-            // The first probe usually comes just before the new manager listens.
-            if (add.memberId().equals(lastProbed)) {
+            failedProbes = add.memberId().equals(lastProbed) ? failedProbes + 1 : 1;
+            if (failedProbes > QUIET_PROBES) {
                 problem("manager " + add.nodeId() + " is not in the Raft group yet: " + unreachable.get());
             }
             lastProbed = add.memberId();

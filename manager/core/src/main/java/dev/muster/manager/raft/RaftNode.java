@@ -166,7 +166,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                 },
                 proposals(),
                 listener);
-        LOG.log(INFO, "Raft member {0} {1} on {2}", config.member(), resumed ? "goes on" : "starts", config.listen());
+        LOG.log(INFO, "Raft member {0} {1} on {2}", config.member(), resumed ? "resumes" : "starts", config.listen());
         return this;
     }
 
