@@ -1,8 +1,9 @@
 #!/bin/bash
 # Installs what is missing to build Muster and to run its demo images and test clusters: a JDK, and the distribution's packages.
-#   host-setup.sh           what quickstart.sh needs
-#   host-setup.sh --tests   also what test.sh needs
-#   host-setup.sh --vm      also what vm-test.sh needs
+#   host-setup.sh             what quickstart.sh needs
+#   host-setup.sh --package   only what dist/build.sh needs
+#   host-setup.sh --tests     also what test.sh needs
+#   host-setup.sh --vm        also what vm-test.sh needs
 # Starts and enables no service: the units that come with the packages (containerd, nginx, ...) are not needed.
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
@@ -19,6 +20,8 @@ wanted=(
     docker-registry:docker-registry apache2-utils:htpasswd skopeo:skopeo nginx:nginx dnsmasq-base:dnsmasq
     wireguard-tools:wg wireguard-go:wireguard-go debian-archive-keyring:/usr/share/doc/debian-archive-keyring
 )
+wanted_by_package=(maven:mvn git:git curl:curl binutils:strip binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip
+    binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip debian-archive-keyring:/usr/share/doc/debian-archive-keyring)
 wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox apparmor:apparmor_parser shellcheck:shellcheck iputils-ping:ping zsh:zsh
     binutils:strip lintian:lintian openssh-server:sshd sudo:sudo python3:python3 python3-docker:/usr/lib/python3/dist-packages/docker black:black
     mypy:mypy pylint:pylint nodejs:node npm:npm chromium:chromium prometheus:promtool prometheus-node-exporter:prometheus-node-exporter
@@ -135,9 +138,10 @@ load_modules() {
 
 case "${1:-}" in
 "") ;;
+--package) wanted=("${wanted_by_package[@]}") ;;
 --tests) wanted+=("${wanted_by_tests[@]}") ;;
 --vm) wanted+=("${wanted_by_vm[@]}") ;;
-*) die "unknown argument '$1'; usage: host-setup.sh [--tests | --vm]" ;;
+*) die "unknown argument '$1'; usage: host-setup.sh [--package | --tests | --vm]" ;;
 esac
 need_root
 mkdir -p "${lock%/*}"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds the packages from a clone of the repository. Needs a JDK 25, and Debian's packages maven and binutils.
+# Builds the packages from a clone of the repository. `deploy/host-setup.sh --package` installs what this needs.
 #   build.sh [--arch amd64|arm64] [--jdk DIR]
 #       --arch  the architecture of the hosts; default: this machine's
 #       --jdk   a JDK for that architecture, with a folder jmods, to make the Java runtime from; default: the JDK that
@@ -103,7 +103,7 @@ remove_other_versions() {
 }
 
 for command in mvn strip readelf dpkg-deb; do
-    command -v "$command" >/dev/null || die "$command is not installed; on Debian: apt-get install maven binutils dpkg"
+    command -v "$command" >/dev/null || die "$command is not installed; deploy/host-setup.sh --package installs it"
 done
 architecture=$(own_architecture) jdk='' strip=strip
 while [ $# -gt 0 ]; do
