@@ -7,7 +7,7 @@
 #                              --empty: hosts like new servers, each with its own files, systemd and sshd, and without
 #                              Muster or a JDK. root and the user 'deploy' (with sudo) can log in from host to host
 #                              --no-images: leave the registry empty
-#   cluster.sh down --dir DIR  stop it and remove everything that it created, including DIR
+#   cluster.sh down --dir DIR  stop it and remove everything that it created; DIR too, unless it has other files
 #   cluster.sh start I         start host I if it is off, and musterd on it if that is not running
 #   cluster.sh stop I          send SIGTERM to musterd and wait until it exits; containers keep running
 #   cluster.sh kill I          send SIGKILL to musterd only; containers keep running
@@ -284,7 +284,7 @@ EOF
     done
 }
 
-[ $# -gt 0 ] || usage
+case ${1:---help} in -h | --help) usage ;; esac
 command=$1
 shift
 dir=${MUSTER_CLUSTER_DIR:-} managers=1 workers=2 shape_given='' until=swarm images=yes empty='' arguments=()
