@@ -10,6 +10,8 @@ public enum UserRole {
     VIEWER,
     /** Also scales, restarts and rolls back services, and pauses their updates. Cannot bring in anything new. */
     RESPONDER,
+    /** Also changes the image of a service that cannot reach its host. */
+    DEPLOYER,
     /**
      * Also changes services, stacks, networks, secrets and configs, and runs commands in containers. A service can
      * mount a host's directories and every secret, so an operator is root on the nodes, and through a manager's

@@ -62,7 +62,8 @@ public final class ClientCommands {
                         "role",
                         "string",
                         "viewer",
-                        "viewer: can only read; responder: also scales, restarts and rolls back; operator: also"
+                        "viewer: can only read; responder: also scales, restarts and rolls back; deployer: also"
+                                + " changes images; operator: also"
                                 + " changes what runs, and so can become root on the nodes and admin; admin: everything");
     }
 

@@ -200,7 +200,7 @@ public final class Completions {
             case "user role" ->
                 switch (given.size()) {
                     case 0 -> names.of("user").stream();
-                    case 1 -> Stream.of("viewer", "responder", "operator", "admin");
+                    case 1 -> Stream.of("viewer", "responder", "deployer", "operator", "admin");
                     default -> Stream.empty();
                 };
             case "node inspect", "node ps" -> Stream.concat(Stream.of("self"), names.of("node").stream());

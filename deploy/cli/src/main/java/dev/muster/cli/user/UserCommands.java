@@ -53,7 +53,7 @@ public final class UserCommands {
                         .alias("remove"),
                 Command.of(
                         "role",
-                        "USER viewer|responder|operator|admin",
+                        "USER viewer|responder|deployer|operator|admin",
                         "Give a user another role, and sign the user out everywhere",
                         Flags::none,
                         UserCommands::changeRole),
@@ -71,7 +71,8 @@ public final class UserCommands {
                         "role",
                         "string",
                         "viewer",
-                        "viewer: can only read; responder: also scales, restarts and rolls back; operator: also"
+                        "viewer: can only read; responder: also scales, restarts and rolls back; deployer: also"
+                                + " changes images; operator: also"
                                 + " changes what runs, and so can become root on the nodes and admin; admin: everything");
     }
 

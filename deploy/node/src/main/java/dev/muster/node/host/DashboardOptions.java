@@ -91,7 +91,8 @@ public final class DashboardOptions {
     @Option(
             names = "--dashboard-group",
             paramLabel = "GROUP=ROLE",
-            description = "Give a group of the proxy or the provider a role: viewer, responder, operator or admin; * is"
-                    + " everybody; may be repeated.")
+            description =
+                    "Give a group of the proxy or the provider a role: viewer, responder, deployer, operator or admin; * is"
+                            + " everybody; may be repeated.")
     public List<String> groups = List.of();
 }

@@ -56,8 +56,8 @@ public final class Clients {
                     + "': 1 to 64 letters, digits and ._@- are allowed, a letter or a digit first");
         }
         var role = UserRole.of(request.getRole())
-                .orElseThrow(() -> ControlFailure.invalid(
-                        "invalid role '" + request.getRole() + "': it is viewer, responder, operator or admin"));
+                .orElseThrow(() -> ControlFailure.invalid("invalid role '" + request.getRole()
+                        + "': it is viewer, responder, deployer, operator or admin"));
         var lifetime = Durations.duration(request.hasLifetime(), request.getLifetime(), LIFETIME);
         if (lifetime.compareTo(MIN_LIFETIME) < 0 || lifetime.compareTo(MAX_LIFETIME) > 0) {
             throw ControlFailure.invalid(

@@ -114,7 +114,7 @@ public final class Users {
     private static UserRole role(String word) {
         return UserRole.of(word)
                 .orElseThrow(() -> ControlFailure.invalid(
-                        "invalid role '" + word + "': it is viewer, responder, operator or admin"));
+                        "invalid role '" + word + "': it is viewer, responder, deployer, operator or admin"));
     }
 
     PasswordHash kept(String password) {

@@ -67,7 +67,7 @@ class ClientsTest {
     @ParameterizedTest
     @CsvSource({
         "-ann, viewer, PT1H, invalid client name '-ann'",
-        "ann, root, PT1H, 'invalid role ''root'': it is viewer, responder, operator or admin'",
+        "ann, root, PT1H, 'invalid role ''root'': it is viewer, responder, deployer, operator or admin'",
         "ann, viewer, PT1S, valid for one minute at least",
     })
     void refusesInvalidRequests(String name, String role, String lifetime, String why) {
