@@ -1,6 +1,7 @@
 // The editor for stack files: numbers the lines, has a field for each variable, and previews the changes after a pause
 // in typing.
 // @ts-check
+import { escaped, sessionHeader } from './session.js';
 
 const PAUSE_MS = 500;
 const VARIABLE = /\$\{?([_a-zA-Z][_a-zA-Z0-9]*)/g;
@@ -83,6 +84,20 @@ function updateSummary() {
   mark.className = `mark ${plan.dataset.mark}`;
 }
 
+/** Shows what the stack file would change. */
+async function preview() {
+  const form = document.getElementById('deploy');
+  const plan = document.getElementById('plan');
+  if (!(form instanceof HTMLFormElement) || !plan || !form.reportValidity()) return;
+  const answer = await fetch('/do/preview', {
+    method: 'POST',
+    headers: sessionHeader(),
+    body: JSON.stringify(Object.fromEntries(new FormData(form))),
+  });
+  const text = await answer.text();
+  plan.innerHTML = answer.ok ? text : `<p class="error">${escaped(JSON.parse(text).message)}</p>`;
+}
+
 const observer = new MutationObserver(() => { updateSummary(); number(); variables(); });
 
 document.addEventListener('shown', () => {
@@ -105,4 +120,19 @@ document.addEventListener('input', event => {
     const button = form.querySelector('[data-preview]');
     if (form.checkValidity() && button instanceof HTMLButtonElement && !button.disabled) button.click();
   }, PAUSE_MS);
+});
+
+document.addEventListener('click', event => {
+  if (/** @type {Element} */ (event.target).closest('#deploy [data-preview]')) preview();
+});
+
+document.addEventListener('answered', event => {
+  const form = event.target;
+  if (!(form instanceof HTMLFormElement) || form.id !== 'deploy') return;
+  if (/** @type {CustomEvent<string>} */ (event).detail) {
+    preview();
+  } else {
+    history.pushState(null, '', '/stacks/' + encodeURIComponent(String(new FormData(form).get('stack'))));
+    dispatchEvent(new PopStateEvent('popstate'));
+  }
 });

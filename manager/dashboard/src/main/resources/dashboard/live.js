@@ -141,20 +141,6 @@ async function act(path, fields) {
   return '';
 }
 
-/** Shows what the stack file would change. */
-async function preview() {
-  const form = document.getElementById('deploy');
-  const plan = document.getElementById('plan');
-  if (!(form instanceof HTMLFormElement) || !plan || !form.reportValidity()) return;
-  const answer = await fetch('/do/preview', {
-    method: 'POST',
-    headers: sessionHeader(),
-    body: JSON.stringify(Object.fromEntries(new FormData(form))),
-  });
-  const text = await answer.text();
-  plan.innerHTML = answer.ok ? text : `<p class="error">${escaped(JSON.parse(text).message)}</p>`;
-}
-
 /** @param {{ message: string, undoLabel: string, path: string, fields: Record<string, string> }} done */
 function showDone(done) {
   const toast = /** @type {HTMLElement | null} */ (document.querySelector('.toast'));
@@ -190,7 +176,6 @@ document.addEventListener('click', event => {
     const dialog = document.getElementById(opener.dataset.dialog || '');
     if (dialog instanceof HTMLDialogElement) dialog.showModal();
   }
-  if (target.closest('[data-preview]')) preview();
   if (target.closest('[data-close]')) target.closest('dialog')?.close();
 });
 
@@ -263,8 +248,7 @@ document.addEventListener('submit', async event => {
     reveal(`<h2>${escaped(error)}</h2>`);
   }
   if (!error) form.closest('dialog')?.close();
-  if (error && form.id === 'deploy') preview();
-  if (!error && form.id === 'deploy') go('/stacks/' + encodeURIComponent(String(new FormData(form).get('stack'))));
+  form.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail: error }));
 });
 
 addEventListener('popstate', () => { tag = ''; refresh(); });
