@@ -81,7 +81,7 @@ public final class AllocatorReconciler implements ControlLoop {
         /** Tasks that are already waiting are checked again only when there may be an address for them. */
         private Collection<Task> candidates(Touched touched) {
             return touched.touches(TouchedPart.FREE_ADDRESSES)
-                    ? state.tasksObserved(TaskState.TASK_NEW)
+                    ? state.taskQueries().tasksObserved(TaskState.TASK_NEW)
                     : touched.ids(Kind.KIND_TASK).stream()
                             .map(state::task)
                             .flatMap(Optional::stream)

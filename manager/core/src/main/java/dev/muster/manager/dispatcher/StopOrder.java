@@ -229,8 +229,10 @@ final class StopOrder {
         var candidates = new ArrayList<Task>();
         if (update.touched().everything()) {
             for (var desired : List.of(TaskState.TASK_SHUTDOWN, TaskState.TASK_REMOVE)) {
-                candidates.addAll(
-                        update.after().tasksIn(desired, TaskState.TASK_RUNNING).values());
+                candidates.addAll(update.after()
+                        .taskQueries()
+                        .tasksIn(desired, TaskState.TASK_RUNNING)
+                        .values());
             }
         } else {
             for (var key : update.touched().keys()) {

@@ -76,7 +76,8 @@ public final class ClusterMetrics {
         for (var observed : TaskState.values()) {
             if (TaskStates.observable(observed)) {
                 int count = WANTED.stream()
-                        .mapToInt(desired -> state.tasksIn(desired, observed).size())
+                        .mapToInt(desired ->
+                                state.taskQueries().tasksIn(desired, observed).size())
                         .sum();
                 tasks.add(count, TaskStates.display(observed));
             }

@@ -105,7 +105,7 @@ public final class ServiceMetrics {
         // Thousands may wait for the same reason.
         Map<String, WaitingReason> known = new HashMap<>();
         var round = waiting.next();
-        for (var group : state.waitingTasks().values()) {
+        for (var group : state.taskQueries().waitingTasks().values()) {
             for (var reason : round.of(group, _ -> true, () -> reasons(group.values(), known))) {
                 counts.merge(reason, 1, Integer::sum);
             }

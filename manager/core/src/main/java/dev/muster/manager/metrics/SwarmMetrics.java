@@ -43,7 +43,8 @@ public final class SwarmMetrics {
     private static int count(ClusterState state, TaskState observed) {
         return Arrays.stream(TaskState.values())
                 .filter(TaskStates::desirable)
-                .mapToInt(desired -> state.tasksIn(desired, observed).size())
+                .mapToInt(desired ->
+                        state.taskQueries().tasksIn(desired, observed).size())
                 .sum();
     }
 

@@ -256,7 +256,8 @@ final class PlacementPass {
                 .filter(descriptor ->
                         Constraint.label(descriptor, Node.getDefaultInstance()).isPresent())
                 .toList();
-        var remembering = state.tasksWithFailures(group.revision().getId()).values();
+        var remembering =
+                state.taskQueries().tasksWithFailures(group.revision().getId()).values();
         var failing = remembering.isEmpty() ? Set.<String>of() : FailureHistory.failing(remembering, now);
         var passing = candidates.shortlist(
                 // Once a network is full only its own nodes pass, and these may stand anywhere in the order.

@@ -43,7 +43,7 @@ public final class SchedulerReconciler implements ControlLoop {
 
     @Override
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
-        if (state.waitingTasks().isEmpty()) {
+        if (state.taskQueries().waitingTasks().isEmpty()) {
             return Decision.NOTHING;
         }
         var pass = new PlacementPass(state, now, name(), MAX_TASKS);
@@ -62,7 +62,7 @@ public final class SchedulerReconciler implements ControlLoop {
     }
 
     private static Collection<TaskGroup> all(ClusterState state) {
-        return state.waitingTasks().values().stream()
+        return state.taskQueries().waitingTasks().values().stream()
                 .map(tasks -> group(state, tasks))
                 .toList();
     }
@@ -79,8 +79,8 @@ public final class SchedulerReconciler implements ControlLoop {
                             && task.getStatus().getErr().isEmpty())
                     .map(Ids::revision)
                     .filter(revisionId -> !groups.containsKey(revisionId))
-                    .flatMap(revisionId ->
-                            Optional.ofNullable(state.waitingTasks().get(revisionId)))
+                    .flatMap(revisionId -> Optional.ofNullable(
+                            state.taskQueries().waitingTasks().get(revisionId)))
                     .ifPresent(tasks -> {
                         var group = group(state, tasks);
                         groups.put(group.revision().getId(), group);
@@ -91,14 +91,15 @@ public final class SchedulerReconciler implements ControlLoop {
         released.addAll(touched.ids(Kind.KIND_SERVICE));
         for (var serviceId : released) {
             // '/' follows '.' directly.
-            state.waitingTasks()
+            state.taskQueries()
+                    .waitingTasks()
                     .subMap(serviceId + ".", serviceId + "/")
                     .forEach((revisionId, tasks) -> groups.computeIfAbsent(revisionId, _ -> group(state, tasks)));
         }
         if (touched.roomierNodes().isEmpty()) {
             return groups.values();
         }
-        state.waitingTasks().forEach((revisionId, tasks) -> {
+        state.taskQueries().waitingTasks().forEach((revisionId, tasks) -> {
             if (!groups.containsKey(revisionId)) {
                 worthRetrying(state, pass, touched, tasks).ifPresent(group -> groups.put(revisionId, group));
             }

@@ -15,7 +15,6 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.Stack;
 import dev.muster.api.Subnet;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.User;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -287,31 +286,9 @@ public final class ClusterState {
         return indexes.tasks().byNode().at(nodeId);
     }
 
-    /** Tasks in exactly these states, by id. */
-    public SortedMap<String, Task> tasksIn(TaskState desired, TaskState observed) {
-        return indexes.tasks().byState().at(new TaskIndex.StatePair(desired, observed));
-    }
-
-    /** Tasks in this observed state whatever is desired, ordered by desired state, then id. */
-    public List<Task> tasksObserved(TaskState observed) {
-        var tasks = new ArrayList<Task>();
-        indexes.tasks().byState().entries().forEach((pair, found) -> {
-            if (pair.observed() == observed) {
-                tasks.addAll(found.values());
-            }
-        });
-        return Collections.unmodifiableList(tasks);
-    }
-
-    /** Tasks with this desired state whatever is observed, ordered by observed state, then id. */
-    public List<Task> tasksDesired(TaskState desired) {
-        var tasks = new ArrayList<Task>();
-        indexes.tasks().byState().entries().forEach((pair, found) -> {
-            if (pair.desired() == desired) {
-                tasks.addAll(found.values());
-            }
-        });
-        return Collections.unmodifiableList(tasks);
+    /** Finds tasks by their states and revisions. */
+    public TaskQueries taskQueries() {
+        return new TaskQueries(indexes.tasks());
     }
 
     /** Tasks that have not ended and have an address in the network, by id. */
@@ -342,21 +319,6 @@ public final class ClusterState {
     /** Services that wait for the one of this name, pending deletion or not, by id. */
     public SortedMap<String, Service> dependents(String name) {
         return indexes.references().dependents().at(Names.key(name));
-    }
-
-    /** How many tasks name the revision. */
-    public int tasksOfRevision(String revisionId) {
-        return indexes.tasks().byRevision().getOrDefault(revisionId, 0);
-    }
-
-    /** Tasks that wait for a node and are still wanted: by revision id, then by id. */
-    public SortedMap<String, ? extends SortedMap<String, Task>> waitingTasks() {
-        return indexes.tasks().waiting().entries();
-    }
-
-    /** Wanted tasks of the revision that remember failures in their slot, by id. */
-    public SortedMap<String, Task> tasksWithFailures(String revisionId) {
-        return indexes.tasks().failing().at(revisionId);
     }
 
     /** The total load of the tasks that were assigned to the node. */

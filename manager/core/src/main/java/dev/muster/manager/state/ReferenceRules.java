@@ -128,7 +128,7 @@ final class ReferenceRules {
     private static void revisionDeleted(ClusterState draft, ObjectKey key, Consumer<Rejection> reject) {
         var id = key.id();
         var serviceId = id.substring(0, id.lastIndexOf('.'));
-        if (draft.tasksOfRevision(id) > 0) {
+        if (draft.taskQueries().tasksOfRevision(id) > 0) {
             draft.tasksByService(serviceId).stream()
                     .filter(task -> Ids.revision(task).equals(id))
                     .findFirst()

@@ -74,7 +74,7 @@ class CandidatesTest {
         log.propose(new SchedulerReconciler()
                 .decide(state, Instant.EPOCH, new SplittableRandom(1), Touched.EVERYTHING)
                 .changeSets());
-        return log.states().current().tasksObserved(TaskState.TASK_ASSIGNED).stream()
+        return log.states().current().taskQueries().tasksObserved(TaskState.TASK_ASSIGNED).stream()
                 .map(task -> task.getId() + " on " + task.getNodeId())
                 .toList();
     }

@@ -305,20 +305,22 @@ class SchedulerReconcilerTest {
     }
 
     private static List<String> errors(ClusterState state) {
-        return state.tasksObserved(TaskState.TASK_PENDING).stream()
+        return state.taskQueries().tasksObserved(TaskState.TASK_PENDING).stream()
                 .map(task -> task.getStatus().getErr())
                 .toList();
     }
 
     private static Map<String, Long> placed(ClusterState state) {
         var counts = new TreeMap<String, Long>();
-        state.tasksObserved(TaskState.TASK_ASSIGNED).forEach(task -> counts.merge(task.getNodeId(), 1L, Long::sum));
+        state.taskQueries()
+                .tasksObserved(TaskState.TASK_ASSIGNED)
+                .forEach(task -> counts.merge(task.getNodeId(), 1L, Long::sum));
         return counts;
     }
 
     private static Map<String, Long> of(ClusterState state, String service) {
         var counts = new TreeMap<String, Long>();
-        state.tasksObserved(TaskState.TASK_ASSIGNED).stream()
+        state.taskQueries().tasksObserved(TaskState.TASK_ASSIGNED).stream()
                 .filter(task -> task.getServiceName().equals(service))
                 .forEach(task -> counts.merge(task.getNodeId(), 1L, Long::sum));
         return counts;

@@ -153,7 +153,9 @@ class ClusterStatePropertyTest {
         for (var desired : TaskState.values()) {
             for (var observed : TaskState.values()) {
                 if (desired != TaskState.UNRECOGNIZED && observed != TaskState.UNRECOGNIZED) {
-                    assertThat(List.copyOf(state.tasksIn(desired, observed).values()))
+                    assertThat(List.copyOf(state.taskQueries()
+                                    .tasksIn(desired, observed)
+                                    .values()))
                             .isEqualTo(tasks.stream()
                                     .filter(task -> task.getDesiredState() == desired
                                             && task.getStatus().getState() == observed)
@@ -167,7 +169,7 @@ class ClusterStatePropertyTest {
                             .filter(task -> task.getServiceId().equals(service.getId()))
                             .toList());
             assertThat(state.revisions(service.getId()).keySet()).containsExactly(Ids.revision(service.getId(), 1));
-            assertThat(state.tasksOfRevision(Ids.revision(service.getId(), 1)))
+            assertThat(state.taskQueries().tasksOfRevision(Ids.revision(service.getId(), 1)))
                     .isEqualTo(state.tasksByService(service.getId()).size());
             var named = service.getPendingDelete()
                     ? state.serviceNamed("svc-" + service.getId()).isEmpty()

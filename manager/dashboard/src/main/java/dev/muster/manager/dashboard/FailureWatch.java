@@ -81,7 +81,7 @@ public final class FailureWatch implements AutoCloseable {
     private void begin(ClusterState state) {
         for (TaskState failed :
                 new TaskState[] {TaskState.TASK_FAILED, TaskState.TASK_REJECTED, TaskState.TASK_COMPLETE}) {
-            state.tasksObserved(failed).stream()
+            state.taskQueries().tasksObserved(failed).stream()
                     .filter(task -> ExitTexts.isFailure(state, task))
                     .forEach(task -> note(
                             state, task, Timestamps.instant(task.getStatus().getTimestamp())));

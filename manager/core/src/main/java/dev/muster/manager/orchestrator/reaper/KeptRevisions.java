@@ -21,7 +21,7 @@ final class KeptRevisions {
     static boolean inUse(ClusterState state, Service service, ServiceRevision revision) {
         return revision.getRevision() == service.getRevision()
                 || revision.getRevision() == service.getPreviousRevision()
-                || state.tasksOfRevision(revision.getId()) > 0;
+                || state.taskQueries().tasksOfRevision(revision.getId()) > 0;
     }
 
     /** The service's revisions that are to be deleted. */

@@ -74,7 +74,7 @@ public final class RemovalReconciler implements ControlLoop {
 
     private void deleteTasks(ClusterState state, Instant now, List<ChangeSet> changeSets) {
         var changes = new ChangeSetBuilder(now, name());
-        for (var task : state.tasksDesired(TaskState.TASK_REMOVE)) {
+        for (var task : state.taskQueries().tasksDesired(TaskState.TASK_REMOVE)) {
             if (isStopped(state, task)) {
                 changes.delete(task);
             }

@@ -97,7 +97,7 @@ public final class RestartReconciler implements ControlLoop {
             for (var observed : ENDED) {
                 // Skip job tasks that have completed: they are no candidates, and there may be many.
                 if (desired != TaskState.TASK_COMPLETE || observed != TaskState.TASK_COMPLETE) {
-                    found.putAll(state.tasksIn(desired, observed));
+                    found.putAll(state.taskQueries().tasksIn(desired, observed));
                 }
             }
         }
@@ -113,7 +113,7 @@ public final class RestartReconciler implements ControlLoop {
         }
         for (var desired : WANTED) {
             for (var observed : UNPLACED) {
-                state.tasksIn(desired, observed).values().stream()
+                state.taskQueries().tasksIn(desired, observed).values().stream()
                         .filter(SlotTasks::isPlaceless)
                         .filter(task -> state.service(task.getServiceId())
                                 .flatMap(service -> comingBack(service, task, replacements))

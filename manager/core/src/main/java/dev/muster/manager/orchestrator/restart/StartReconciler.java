@@ -55,7 +55,7 @@ public final class StartReconciler implements ControlLoop {
     public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
         var changeSets = new ArrayList<ChangeSet>();
         @Nullable Instant wakeup = null;
-        for (var task : state.tasksDesired(TaskState.TASK_READY)) {
+        for (var task : state.taskQueries().tasksDesired(TaskState.TASK_READY)) {
             if (changeSets.size() == MAX_STARTS) {
                 break;
             }

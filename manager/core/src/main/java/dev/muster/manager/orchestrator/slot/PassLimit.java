@@ -83,8 +83,9 @@ public final class PassLimit {
     private long room() {
         long growing = 0;
         for (var desired : List.of(TaskState.TASK_READY, TaskState.TASK_RUNNING, TaskState.TASK_COMPLETE)) {
-            growing += state.tasksIn(desired, TaskState.TASK_NEW).size();
-            growing += state.tasksIn(desired, TaskState.TASK_PENDING).size();
+            growing += state.taskQueries().tasksIn(desired, TaskState.TASK_NEW).size();
+            growing +=
+                    state.taskQueries().tasksIn(desired, TaskState.TASK_PENDING).size();
         }
         return Math.max(0, (StateBounds.room(state) - growing * TASK_BYTES / 2) / TASK_BYTES);
     }

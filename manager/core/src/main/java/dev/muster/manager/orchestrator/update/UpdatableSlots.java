@@ -52,7 +52,7 @@ final class UpdatableSlots {
     static boolean allOfPresentRevision(ClusterState state, Service service) {
         return state.revisions(service.getId()).values().stream()
                 .allMatch(revision -> revision.getRevision() == service.getRevision()
-                        || state.tasksOfRevision(revision.getId()) == 0);
+                        || state.taskQueries().tasksOfRevision(revision.getId()) == 0);
     }
 
     static List<SlotTasks> dirty(ClusterState state, Service service, Map<Slot, SlotTasks> slots) {

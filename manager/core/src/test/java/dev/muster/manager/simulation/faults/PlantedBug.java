@@ -308,7 +308,7 @@ enum PlantedBug implements Plant {
         @Override
         public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
             var decision = Decision.NOTHING;
-            for (var task : state.tasksDesired(TaskState.TASK_READY)) {
+            for (var task : state.taskQueries().tasksDesired(TaskState.TASK_READY)) {
                 if (TaskStates.ended(task)) {
                     continue;
                 }

@@ -55,7 +55,7 @@ public final class LargeCluster {
         var log = new LocalLog(new ClusterStates(builder.build()));
         run(log);
         var state = log.states().current();
-        int running = state.tasksObserved(TaskState.TASK_RUNNING).size();
+        int running = state.taskQueries().tasksObserved(TaskState.TASK_RUNNING).size();
         if (running != services * REPLICAS) {
             throw new IllegalStateException(running + " of " + services * REPLICAS + " tasks run");
         }
@@ -127,7 +127,7 @@ public final class LargeCluster {
             for (var driver : drivers) {
                 acted |= driver.step();
             }
-            var placed = log.states().current().tasksObserved(TaskState.TASK_ASSIGNED);
+            var placed = log.states().current().taskQueries().tasksObserved(TaskState.TASK_ASSIGNED);
             log.propose(placed.stream().map(LargeCluster::running).toList());
         }
         drivers.forEach(LoopDriver::close);

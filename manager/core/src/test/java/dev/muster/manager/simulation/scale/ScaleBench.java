@@ -141,7 +141,7 @@ final class ScaleBench {
             var log = new LocalLog(new ClusterStates(builder.build()));
             long deciding = 0;
             long begin = cpuTime.getAsLong();
-            while (!log.states().current().waitingTasks().isEmpty()) {
+            while (!log.states().current().taskQueries().waitingTasks().isEmpty()) {
                 long before = cpuTime.getAsLong();
                 var decision = Schedulers.loops()
                         .getFirst()

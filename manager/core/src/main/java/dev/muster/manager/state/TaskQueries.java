@@ -1,0 +1,59 @@
+package dev.muster.manager.state;
+
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+
+/** Finds the tasks of one {@link ClusterState} by their states and revisions, as loops do to find their work. Immutable. */
+public final class TaskQueries {
+    private final TaskIndex index;
+
+    TaskQueries(TaskIndex index) {
+        this.index = index;
+    }
+
+    /** Tasks in exactly these states, by id. */
+    public SortedMap<String, Task> tasksIn(TaskState desired, TaskState observed) {
+        return index.byState().at(new TaskIndex.StatePair(desired, observed));
+    }
+
+    /** Tasks in this observed state whatever is desired, ordered by desired state, then id. */
+    public List<Task> tasksObserved(TaskState observed) {
+        var tasks = new ArrayList<Task>();
+        index.byState().entries().forEach((pair, found) -> {
+            if (pair.observed() == observed) {
+                tasks.addAll(found.values());
+            }
+        });
+        return Collections.unmodifiableList(tasks);
+    }
+
+    /** Tasks with this desired state whatever is observed, ordered by observed state, then id. */
+    public List<Task> tasksDesired(TaskState desired) {
+        var tasks = new ArrayList<Task>();
+        index.byState().entries().forEach((pair, found) -> {
+            if (pair.desired() == desired) {
+                tasks.addAll(found.values());
+            }
+        });
+        return Collections.unmodifiableList(tasks);
+    }
+
+    /** How many tasks name the revision. */
+    public int tasksOfRevision(String revisionId) {
+        return index.byRevision().getOrDefault(revisionId, 0);
+    }
+
+    /** Tasks that wait for a node and are still wanted: by revision id, then by id. */
+    public SortedMap<String, ? extends SortedMap<String, Task>> waitingTasks() {
+        return index.waiting().entries();
+    }
+
+    /** Wanted tasks of the revision that remember failures in their slot, by id. */
+    public SortedMap<String, Task> tasksWithFailures(String revisionId) {
+        return index.failing().at(revisionId);
+    }
+}
