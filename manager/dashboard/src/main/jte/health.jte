@@ -32,10 +32,10 @@
     </table>
   </section>
   <section class="section">
-    @template.heading(title = "Joining", note = "with a token for workers, and one for managers")
+    @template.heading(title = "Join tokens", note = "one for workers, and one for managers")
     <div class="stack">
+      <p>The join commands are on the page <a href="/nodes">Nodes</a>, under “Add a node”.</p>
       <div class="actions">
-        <form data-path="/do/join-commands"><button disabled="${!may}">Show the join commands…</button></form>
         <button data-dialog="worker-token" disabled="${!may}">New token for workers…</button>
         <button data-dialog="manager-token" disabled="${!may}">New token for managers…</button>
         @if(!may)

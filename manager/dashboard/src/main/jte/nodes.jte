@@ -3,7 +3,7 @@
 @import dev.muster.rpc.UserRole
 @param Frame frame
 @param NodesView view
-@template.frame(frame = frame, content = @`
+@template.frame(frame = frame, actions = @`<button data-dialog="add-node">Add a node…</button>`, content = @`
   <section class="section">
     @template.heading(title = "Nodes", note = "Problems first. Bars: used, with a tick at what is reserved.")
     <div class="stack">
@@ -48,4 +48,5 @@
       @template.pager(page = view.nodes(), what = "nodes")
     </div>
   </section>
+  @template.nodeAdd(may = frame.may(UserRole.ADMIN))
 `)
