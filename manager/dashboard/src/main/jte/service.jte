@@ -13,6 +13,9 @@
     ${view.health().name()}
   `,
   actions = @`
+    @if(frame.role() == UserRole.DEPLOYER)
+      <button id="open-new-image" data-dialog="new-image">Change image…</button>
+    @endif
     @template.serviceActions(view = view, may = frame.may(UserRole.RESPONDER), mayChange = frame.may(UserRole.OPERATOR))
   `,
   content = @`
@@ -217,5 +220,8 @@
     @template.definition(view = view, may = frame.may(UserRole.OPERATOR))
     @if(frame.may(UserRole.RESPONDER))
       @template.serviceDialogs(view = view)
+    @endif
+    @if(frame.role() == UserRole.DEPLOYER)
+      @template.imageChange(view = view)
     @endif
   `)

@@ -27,6 +27,6 @@
 @if(!mayChange)
   <span class="muted">
     @if(!may)these need the role responder;@endif
-    changing and removing need the role operator
+    other changes and removing need the role operator
   </span>
 @endif

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tries every declared route as every kind of caller. The manual's table holds the roles of the API. */
 class EveryRouteTest {
-    private static final Set<String> READING = Set.of("ServiceHistory", "ServiceLogs", "NodeInfo", "Version", "logout");
+    private static final Set<String> READING = Set.of("ServiceHistory", "ServiceLogs", "NodeInfo", "Version");
 
     /** A request that has nothing in it. */
     private static final Exchange REQUEST = (Exchange) Proxy.newProxyInstance(
@@ -47,11 +47,11 @@ class EveryRouteTest {
         return Stream.concat(DeclaredRoutes.ofApi().stream(), DeclaredRoutes.ofDashboard().stream());
     }
 
-    private static HttpCaller caller(UserRole role) {
+    static HttpCaller caller(UserRole role) {
         return new HttpCaller("ann", role, "192.0.2.1");
     }
 
-    private static int status(Route route, Gate.Callers callers) throws IOException {
+    static int status(Route route, Gate.Callers callers) throws IOException {
         List<Route> reached = new ArrayList<>();
         try {
             new Gate(callers).let(route, REQUEST, _ -> reached.add(route));
@@ -100,29 +100,11 @@ class EveryRouteTest {
     }
 
     @Test
-    void viewersChangeNothing() {
-        assertThat(namesFor(UserRole.VIEWER, routes())
+    void viewersChangeNothingThroughTheApi() {
+        assertThat(namesFor(UserRole.VIEWER, DeclaredRoutes.ofApi().stream())
                         .filter(name -> !name.matches("(GET|HEAD) .*"))
                         .map(name -> name.replaceFirst(".*/", "")))
                 .allMatch(call -> call.startsWith("Get") || call.startsWith("List") || READING.contains(call));
-    }
-
-    @Test
-    void theDashboardHasTheRolesOfTheManual() {
-        List<Route> routes = DeclaredRoutes.ofDashboard();
-        assertThat(namesFor(UserRole.VIEWER, routes.stream()))
-                .noneMatch(name -> name.matches("GET /view/(users|audit).*"))
-                .filteredOn(name -> !name.startsWith("GET /view/"))
-                .containsExactlyInAnyOrder("GET /lines", "POST /logout");
-        assertThat(routes)
-                .filteredOn(route ->
-                        route.pattern().startsWith("/view/") && route.rule().role() != UserRole.VIEWER)
-                .allMatch(route -> route.pattern().matches("/view/(users|audit).*"));
-        assertThat(namesFor(UserRole.RESPONDER, routes.stream()).map(name -> name.replace("POST /do/", "")))
-                .containsExactlyInAnyOrder("scale", "restart", "restart-services", "rollback", "pause", "resume");
-        assertThat(namesFor(UserRole.OPERATOR, routes.stream()))
-                .noneMatch(name ->
-                        name.matches(".*(node|user|audit|token|root|join|invite|sign-out|settings|availability).*"));
     }
 
     @Test

@@ -38,12 +38,12 @@ public record DockerRegistries(Registry registry, Login login) {
         void check(String registry, String registryAuth);
     }
 
-    /** Only for operators, because the daemon contacts registries on behalf of the caller. */
+    /** Only for those who may choose images, because the daemon contacts registries on behalf of the caller. */
     public void addTo(Router router) {
         new DockerRouter(router, ImageFailures::status)
                 .get(
                         "/distribution/{name...}/json",
-                        Rule.of(UserRole.OPERATOR, "InspectDistribution", ObjectType.OBJECT),
+                        Rule.of(UserRole.DEPLOYER, "InspectDistribution", ObjectType.OBJECT),
                         this::inspect)
                 .add("POST", "/auth", Rule.of(UserRole.OPERATOR, "UseAuth", ObjectType.OBJECT), this::login);
     }

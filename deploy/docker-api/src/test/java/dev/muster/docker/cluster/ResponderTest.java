@@ -115,7 +115,7 @@ class ResponderTest {
                 .isInstanceOfSatisfying(
                         HttpFailure.class,
                         failure -> assertThat(failure.status()).isEqualTo(403))
-                .hasMessageContaining(named + " needs the role operator");
+                .hasMessageContaining(named + " needs the role " + (named.equals("image") ? "deployer" : "operator"));
         assertThat(stored()).isEqualTo(before);
     }
 

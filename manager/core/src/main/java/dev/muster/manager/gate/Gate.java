@@ -82,10 +82,13 @@ public final class Gate implements Access {
     /** The reason to refuse a request or a call; empty if it is allowed. */
     static Optional<String> refusal(Route route, HttpCaller caller) {
         UserRole least = route.rule().role();
-        return caller.role().includes(least)
-                ? Optional.empty()
-                : Optional.of(route.name() + " needs the role " + least.word() + ": " + caller.name() + " is "
-                        + caller.role().word());
+        return caller.role().includes(least) ? Optional.empty() : Optional.of(needs("this", least, caller));
+    }
+
+    /** The sentence that refuses something to a caller whose role is too low. */
+    static String needs(String what, UserRole least, HttpCaller caller) {
+        return what + " needs the role " + least.word() + ": " + caller.name() + " is "
+                + caller.role().word() + ", and may " + caller.role().abilities();
     }
 
     /** Ends the running requests of callers who would now be refused. */

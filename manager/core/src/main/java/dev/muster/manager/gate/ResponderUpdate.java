@@ -8,15 +8,18 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.stack.StackImages;
 import dev.muster.manager.difference.Differences;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Restricts a responder's update of a service. Clients send a whole spec, in which this role's values are hidden. So
- * the update is made from the stored spec, and takes only the number of tasks and the restart counter from the request.
+ * Restricts a responder's or a deployer's update of a service. Clients send a whole spec, in which the values are hidden
+ * from these roles. So the update is made from the stored spec, and takes from the request only the number of tasks, the
+ * restart counter, and a deployer's image with its platforms and credentials.
  */
 final class ResponderUpdate {
     private ResponderUpdate() {}
@@ -27,30 +30,89 @@ final class ResponderUpdate {
      * @throws ControlFailure if the request asks for more than its caller may do
      */
     static UpdateServiceRequest allowed(HttpCaller caller, Control control, UpdateServiceRequest request) {
-        if (caller.role().includes(UserRole.OPERATOR) || request.getRollback()) {
+        if (caller.role().includes(UserRole.OPERATOR)) {
             return request;
         }
         var service = control.services()
                 .get(GetServiceRequest.newBuilder().setId(request.getId()).build())
                 .getService();
-        // A later version would let the spec that was read here overwrite a change that is being made now.
+        // A later version would let what is checked here overwrite a change that is being made now.
         if (request.getVersion() > service.getMeta().getVersion()
                 || request.getVersion() <= service.getSpecChangedAfter()) {
             throw ControlFailure.outOfSequence();
         }
+        String name = service.getSpec().getAnnotations().getName();
+        if (request.getRollback()) {
+            refuseIfReaching(control.services().reaching().byRollback(request), "this rollback of " + name, caller);
+            return request;
+        }
         var allowed = withCounts(service.getSpec(), request.getSpec());
-        var others = differences(Visible.to(caller, allowed), request);
+        var update = UpdateServiceRequest.newBuilder().setId(service.getId()).setVersion(request.getVersion());
+        boolean deploys = caller.role().includes(UserRole.DEPLOYER) && asksForImage(allowed, request);
+        if (deploys) {
+            refuseIfReaching(
+                    control.services().reaching().byImage(service.getId()), "changing the image of " + name, caller);
+            allowed = withImage(allowed, request.getSpec());
+            update.setResolveImage(request.getResolveImage()).setRegistryAuth(request.getRegistryAuth());
+        }
+        var others = differences(Visible.to(caller, allowed), request.getSpec());
+        if (!deploys && !request.getRegistryAuth().isEmpty()) {
+            others.add("the registry credentials");
+        }
         if (!others.isEmpty()) {
+            var least = others.equals(List.of("image")) ? UserRole.DEPLOYER : UserRole.OPERATOR;
+            throw new ControlFailure(
+                    RpcCode.PERMISSION_DENIED, Gate.needs("changing " + String.join(", ", others), least, caller));
+        }
+        return update.setSpec(deploys ? labelled(allowed) : allowed).build();
+    }
+
+    private static void refuseIfReaching(Optional<String> reach, String what, HttpCaller caller) {
+        if (reach.isPresent()) {
             throw new ControlFailure(
                     RpcCode.PERMISSION_DENIED,
-                    "changing " + String.join(", ", others) + " needs the role operator: " + caller.name()
-                            + " is responder, and may scale, restart and roll back");
+                    what + " needs the role operator, because the service " + reach.get() + ": " + caller.name()
+                            + " is " + caller.role().word() + ", and may not reach a host");
         }
-        return UpdateServiceRequest.newBuilder()
-                .setId(service.getId())
-                .setVersion(request.getVersion())
-                .setSpec(allowed)
-                .build();
+    }
+
+    /** The same name counts too if it is to be looked up again: its tag may stand for other content now. */
+    private static boolean asksForImage(ServiceSpec stored, UpdateServiceRequest request) {
+        return request.getResolveImage()
+                || !withImage(stored, request.getSpec()).getTask().equals(stored.getTask());
+    }
+
+    /** Clients send the platforms that they have found for the image, or none, so that the manager finds them. */
+    private static ServiceSpec withImage(ServiceSpec stored, ServiceSpec sent) {
+        var spec = stored.toBuilder();
+        var task = spec.getTaskBuilder();
+        task.getContainerBuilder().setImage(sent.getTask().getContainer().getImage());
+        var platforms = sent.getTask().getPlacement().getPlatformsList();
+        if (!platforms.equals(stored.getTask().getPlacement().getPlatformsList())) {
+            task.getPlacementBuilder().clearPlatforms().addAllPlatforms(platforms);
+        }
+        if (stored.getAnnotations().containsLabels(StackImages.IMAGE_LABEL)) {
+            spec.getAnnotationsBuilder()
+                    .putLabels(
+                            StackImages.IMAGE_LABEL,
+                            sent.getAnnotations().getLabelsOrDefault(StackImages.IMAGE_LABEL, ""));
+        }
+        return spec.build();
+    }
+
+    /**
+     * A deploy may keep the image of a service whose label has the image of the stack file. So the label must name the
+     * deployer's image, or that image would stay in a deploy that adds access to the host.
+     */
+    private static ServiceSpec labelled(ServiceSpec spec) {
+        if (!spec.getAnnotations().containsLabels(StackImages.IMAGE_LABEL)) {
+            return spec;
+        }
+        var labelled = spec.toBuilder();
+        labelled.getAnnotationsBuilder()
+                .putLabels(
+                        StackImages.IMAGE_LABEL, spec.getTask().getContainer().getImage());
+        return labelled.build();
     }
 
     private static ServiceSpec withCounts(ServiceSpec stored, ServiceSpec sent) {
@@ -65,8 +127,7 @@ final class ResponderUpdate {
     }
 
     /** What else the request would change. It is refused for these, so that nothing is left out in silence. */
-    private static List<String> differences(ServiceSpec shown, UpdateServiceRequest request) {
-        var sent = request.getSpec();
+    private static List<String> differences(ServiceSpec shown, ServiceSpec sent) {
         var fields = new ArrayList<>(new Differences(id -> id, true)
                 .between(shown, sent).stream().map(FieldChange::getField).toList());
         if (fields.isEmpty() && !shown.getAnnotations().equals(sent.getAnnotations())) {
@@ -75,9 +136,6 @@ final class ResponderUpdate {
         if (shown.getModeCase() != sent.getModeCase()
                 && !(Replicas.isReplicated(shown) && Replicas.isReplicated(sent))) {
             fields.add("the mode");
-        }
-        if (!request.getRegistryAuth().isEmpty()) {
-            fields.add("the registry credentials");
         }
         return fields;
     }

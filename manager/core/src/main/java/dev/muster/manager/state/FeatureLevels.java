@@ -39,6 +39,9 @@ public final class FeatureLevels {
     /** The role responder: an older manager would let nobody in who has it. */
     private static final int RESPONDERS = 6;
 
+    /** The role deployer: an older manager would let nobody in who has it. */
+    private static final int DEPLOYERS = 7;
+
     /** Reservations of generic resources by name: an older leader would place the tasks without them. */
     private static final int NAMED_RESERVATIONS = 6;
 
@@ -53,9 +56,10 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
-        if (change.getObject().getUser().getRole().equals("responder")
-                || change.getObject().getCluster().getApiClientsList().stream()
-                        .anyMatch(client -> client.getRole().equals("responder"))) {
+        if (givesRole(change, "deployer")) {
+            return DEPLOYERS;
+        }
+        if (givesRole(change, "responder")) {
             return RESPONDERS;
         }
         var reserved = change.getObject()
@@ -90,6 +94,12 @@ public final class FeatureLevels {
                         && change.getObject().getCluster().getRootCa().hasRotation()
                 ? ROOT_ROTATION
                 : 0;
+    }
+
+    private static boolean givesRole(Change change, String role) {
+        return change.getObject().getUser().getRole().equals(role)
+                || change.getObject().getCluster().getApiClientsList().stream()
+                        .anyMatch(client -> client.getRole().equals(role));
     }
 
     /** Whether the cluster keeps audit entries. */

@@ -148,7 +148,7 @@ class ServiceFormsTest {
     /** The router lets the responder reach every form, so only the check in {@code Calls} is left. */
     @ParameterizedTest
     @CsvSource({
-        "change, changing image needs the role operator",
+        "change, changing image needs the role deployer",
         "add-user, needs the role admin",
         "invite, needs the role admin"
     })

@@ -198,6 +198,10 @@ public final class Services {
         return response.build();
     }
 
+    public ReachingServices reaching() {
+        return new ReachingServices(transactions.read());
+    }
+
     public static SpecChange changed(ClusterState state, Service service, ServiceSpec spec, Instant now) {
         return SpecChange.requested(service, () -> state.tasksByService(service.getId()), spec, now);
     }

@@ -28,7 +28,7 @@ import java.util.concurrent.Future;
  */
 public final class StackImages {
     /** The label in which a stack's service keeps its image as written in the stack file. */
-    static final String IMAGE_LABEL = "com.docker.stack.image";
+    public static final String IMAGE_LABEL = "com.docker.stack.image";
 
     /**
      * The services as they are to be stored.

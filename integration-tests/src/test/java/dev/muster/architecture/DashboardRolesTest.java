@@ -1,0 +1,91 @@
+package dev.muster.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.http.Route;
+import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tries every route of the dashboard as every role, against the least roles that are written down here. */
+class DashboardRolesTest {
+    /** A line has a role and routes. A page is its address, an action its name, and another route METHOD:PATTERN. */
+    private static final String LEAST_ROLES = """
+            viewer / /{page...} /health
+            viewer /logs GET:/lines
+            viewer POST:/logout
+
+            viewer /services
+            responder scale restart restart-services rollback pause resume
+            deployer image
+            operator change reveal remove-service remove-services
+
+            operator POST:/terminal/{task} POST:/typed/{shell} POST:/resized/{shell}
+
+            viewer /stacks /deploy /stacks/{name...}/deploy
+            operator preview deploy remove-stack
+
+            viewer /nodes /volumes
+            operator volume-size remove-volume
+            admin availability node-label node-unlabel node-role remove-node
+
+            viewer /networks /secrets /configs
+            operator create-network remove-network
+            operator create-secret replace-secret remove-secret create-config replace-config remove-config
+
+            admin join-commands rotate-token rotate-root settings
+
+            admin /users /audit add-user invite user-role sign-out remove-user
+            """;
+
+    private static String name(Route route) {
+        return route.name()
+                .replaceFirst("^GET /view(/.*?)(/[{]name[.]{3}})?$", "$1")
+                .replaceFirst("^POST /do/", "")
+                .replace(' ', ':');
+    }
+
+    private static Map<String, UserRole> written() {
+        var roles = new TreeMap<String, UserRole>();
+        LEAST_ROLES.lines().map(line -> List.of(line.split(" +", -1))).forEach(words -> {
+            for (String route : words.subList(1, words.size())) {
+                assertThat(roles.put(route, UserRole.of(words.getFirst()).orElseThrow()))
+                        .as("%s is listed twice", route)
+                        .isNull();
+            }
+        });
+        return roles;
+    }
+
+    @Test
+    void eachRouteIsOpenFromTheRoleThatIsWrittenDown() throws IOException {
+        var written = written();
+        var wrong = new ArrayList<String>();
+        for (Route route : DeclaredRoutes.ofDashboard()) {
+            UserRole least = written.get(name(route));
+            if (least == null) {
+                wrong.add("if this is the least role that may use it, add to LEAST_ROLES: "
+                        + route.rule().role().word() + " " + name(route));
+                continue;
+            }
+            for (UserRole role : UserRole.values()) {
+                int status = EveryRouteTest.status(route, _ -> EveryRouteTest.caller(role));
+                if (status != (role.includes(least) ? 200 : 403)) {
+                    wrong.add(name(route) + " is listed for " + least.word() + ", but answers " + role.word() + " with "
+                            + status);
+                }
+            }
+        }
+        assertThat(wrong.stream().distinct()).isEmpty();
+    }
+
+    @Test
+    void everyRouteThatIsWrittenDownExists() {
+        assertThat(DeclaredRoutes.ofDashboard().stream().map(DashboardRolesTest::name))
+                .containsAll(written().keySet());
+    }
+}

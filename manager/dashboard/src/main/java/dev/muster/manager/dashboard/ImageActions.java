@@ -1,0 +1,54 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetServiceRequest;
+import dev.muster.api.UpdateServiceRequest;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.dashboard.view.ServiceView;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.UserRole;
+
+/** The deployer's action: it gives a service another image, and changes nothing else. One request. */
+record ImageActions(Calls calls) {
+
+    static void addTo(Actions actions) {
+        actions.of(ImageActions::new, "id")
+                .add("image", ControlCalls.updateService().rule().needing(UserRole.DEPLOYER), ImageActions::change);
+    }
+
+    /** The same name is looked up again, because its tag may stand for a newer image. */
+    private Done change(Form form) {
+        String image = form.text("image").strip();
+        if (image.isEmpty()) {
+            throw new HttpFailure(400, "A service needs an image.");
+        }
+        var before = calls.call(
+                        ControlCalls.getService(),
+                        GetServiceRequest.newBuilder().setId(form.text("id")).build())
+                .getService();
+        var spec = before.getSpec().toBuilder();
+        spec.getTaskBuilder().getContainerBuilder().setImage(image);
+        if (spec.getTask().hasPlacement()) {
+            spec.getTaskBuilder().getPlacementBuilder().clearPlatforms();
+        }
+        var answer = calls.call(
+                ControlCalls.updateService(),
+                UpdateServiceRequest.newBuilder()
+                        .setId(before.getId())
+                        .setVersion(form.number("version"))
+                        .setSpec(spec)
+                        .setResolveImage(true)
+                        .build());
+        var after = answer.getService();
+        String name = after.getSpec().getAnnotations().getName();
+        String warnings = String.join(" ", answer.getWarningsList());
+        return after.getRevision() == before.getRevision()
+                ? new Done((name + " has this image already. " + warnings).strip())
+                : new Done(
+                        (name + " is being updated to " + image + ". " + warnings).strip(),
+                        "Undo",
+                        "/do/rollback",
+                        ServiceView.fields(after));
+    }
+}

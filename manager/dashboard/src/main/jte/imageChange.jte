@@ -1,0 +1,13 @@
+@import dev.muster.manager.dashboard.view.ServiceView
+@param ServiceView view
+@template.dialog(
+  id = "new-image",
+  path = "/do/image",
+  title = "Change the image of " + view.health().name(),
+  command = "muster service update --image {image} " + view.health().name(),
+  button = "Update",
+  fields = view.fields(),
+  content = @`
+    <label>Image <input name="image" value="${view.definition().image()}" autocomplete="off" required></label>
+    <p class="muted">The tasks are replaced. A tag that you leave as it is is looked up again in its registry.</p>
+  `)
