@@ -24,6 +24,7 @@ const PAGES = {
   logs: "/logs?service=web",
   search: "/logs?service=web&service=crash&q=payments",
   health: "/health",
+  account: "/account",
   networks: "/networks",
   secrets: "/secrets",
   config: "/configs/app.conf",

@@ -12,6 +12,7 @@
     <button data-dialog="remove">Remove…</button>
   `,
   content = @`
+    @template.sessions(list = view.sessions(), path = "/do/end-session")
     <section class="section">
       <header>
         <h2>Changes</h2>

@@ -13,8 +13,8 @@
     <section class="section">
       @template.heading(title = "People")
       <div class="stack">
+        @template.filter(filter = view.users().filter(), what = "name, role, address")
         @if(!view.users().rows().isEmpty())
-          @template.filter(filter = view.users().filter(), what = "name, role")
           <table class="responsive">
             <thead>
               <tr>
@@ -50,6 +50,7 @@
         @template.pager(page = view.users(), what = "people")
       </div>
     </section>
+    @template.sessions(list = view.sessions(), path = "/do/end-session", named = true)
     <section class="section">
       @template.heading(title = "Links")
       <div class="actions">
@@ -68,27 +69,8 @@
       button = "Sign out",
       fields = Map.of("user", "root"),
       content = @`<p>If you came in by a link, your session ends too.</p>`)
-    <section class="section">
-      @template.heading(title = "Roles")
-      <dl class="diff">
-        <dt>viewer</dt>
-        <dd>sees everything but values of environment variables and passwords in mount options, and reads logs</dd>
-        <dt>responder</dt>
-        <dd>also scales, restarts and rolls back services, and pauses their updates</dd>
-        <dt>deployer</dt>
-        <dd>
-          also changes the image of a service that cannot reach its host. An image can read the secrets, variables
-          and volumes of its service, and use its networks.
-        </dd>
-        <dt>operator</dt>
-        <dd>
-          also changes services, stacks, networks, secrets and configs, and opens shells. An operator can mount any
-          directory of a host, and so become root on the nodes, and admin through a manager's socket.
-        </dd>
-        <dt>admin</dt>
-        <dd>also changes nodes, the cluster, and who may do what</dd>
-      </dl>
-    </section>
+    @template.clients(list = view.clients())
+    @template.roleList()
     @template.dialog(
       id = "add",
       path = "/do/add-user",

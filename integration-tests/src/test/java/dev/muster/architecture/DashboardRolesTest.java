@@ -40,6 +40,8 @@ class DashboardRolesTest {
             admin join-commands rotate-token rotate-root settings
 
             admin /users /audit add-user invite user-role sign-out remove-user
+            admin end-session revoke-client
+            viewer /account own-password end-own-session
             """;
 
     private static String name(Route route) {

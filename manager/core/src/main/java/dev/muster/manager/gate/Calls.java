@@ -18,6 +18,7 @@ import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Responses;
 import dev.muster.rpc.RpcCode;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +126,20 @@ public record Calls(Control control, HttpCaller caller) {
     public void createWithoutPassword(String user, String role) {
         check(ControlCalls.createUser());
         control.invitations().create(user, role);
+    }
+
+    /** Changes the caller's password, and ends their sessions except the one that began at that time. */
+    public void changeOwnPassword(String present, String password, Instant keptSession) {
+        control.users().changePassword(caller.name(), present, password, caller.address(), keptSession.toEpochMilli());
+    }
+
+    /** Ends a session of the dashboard. Only admins may end those of others. */
+    public void endSession(String name, Instant began) {
+        boolean own = name.equals(caller.name());
+        if (!own) {
+            check(ControlCalls.updateUser());
+        }
+        control.dashboard().endListed(name, began, own);
     }
 
     /** Returns a code with which the user can choose a password. */

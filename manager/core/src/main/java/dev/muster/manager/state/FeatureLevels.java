@@ -42,6 +42,9 @@ public final class FeatureLevels {
     /** The role deployer: an older manager would let nobody in who has it. */
     private static final int DEPLOYERS = 7;
 
+    /** Lists of sign-ins, and sessions that outlast a new password: an older manager would know neither. */
+    private static final int SESSION_LISTS = 7;
+
     /** Reservations of generic resources by name: an older leader would place the tasks without them. */
     private static final int NAMED_RESERVATIONS = 6;
 
@@ -58,6 +61,11 @@ public final class FeatureLevels {
     private static int needed(Change change) {
         if (givesRole(change, "deployer")) {
             return DEPLOYERS;
+        }
+        if (change.getObject().getUser().getSessionsCount() > 0
+                || change.getObject().getUser().getKeptBeganMs() != 0
+                || change.getObject().getCluster().getDashboard().getSessionsCount() > 0) {
+            return SESSION_LISTS;
         }
         if (givesRole(change, "responder")) {
             return RESPONDERS;
@@ -110,6 +118,11 @@ public final class FeatureLevels {
     /** Whether the cluster keeps audit entries of other categories than actions. */
     public static boolean keepsAuditCategories(ClusterState state) {
         return state.featureLevel() >= AUDIT_CATEGORIES;
+    }
+
+    /** Whether the cluster lists the sign-ins to the dashboard. */
+    public static boolean listsSessions(ClusterState state) {
+        return state.featureLevel() >= SESSION_LISTS;
     }
 
     /** Whether the cluster keeps how stacks were deployed. */

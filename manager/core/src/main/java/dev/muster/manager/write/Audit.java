@@ -27,7 +27,7 @@ final class Audit {
     /** Kinds that users never name themselves: they follow from users' actions. */
     private static final Set<Kind> CONSEQUENCES = Set.of(Kind.KIND_TASK, Kind.KIND_REVISION);
 
-    private static final Set<String> SESSIONS = Set.of("Login", "Logout");
+    private static final Set<String> SESSIONS = Set.of("Login", "Logout", "ChangePassword");
 
     private Audit() {}
 
@@ -53,7 +53,7 @@ final class Audit {
                 entry.setDetail(AuditText.shortened(String.join("; ", details))).build(), state);
     }
 
-    /** Every viewer can sign in and out, so these entries must not displace others. */
+    /** Every viewer can sign in and out and change a password, so these entries must not displace others. */
     static AuditEntry categorized(AuditEntry entry, ClusterState state) {
         return SESSIONS.contains(entry.getAction()) && FeatureLevels.keepsAuditCategories(state)
                 ? entry.toBuilder().setCategory(AuditEntry.Category.SESSION).build()
@@ -74,14 +74,15 @@ final class Audit {
             if (!clients.isEmpty()) {
                 return named("client", clients.getFirst().getName());
             }
+            var begun = change.getObject().getCluster().getDashboard().getSessionsList();
+            if (!begun.isEmpty()
+                    && !begun.equals(state.cluster().get().getDashboard().getSessionsList())) {
+                return user(begun.getLast().getName());
+            }
             var ended = change.getObject().getCluster().getDashboard().getEndedList();
             if (!ended.isEmpty()
                     && !ended.equals(state.cluster().get().getDashboard().getEndedList())) {
-                return named(
-                        "user",
-                        ended.getLast().getName().isEmpty()
-                                ? "root"
-                                : ended.getLast().getName());
+                return user(ended.getLast().getName());
             }
         }
         var object = change.hasObject()
@@ -100,6 +101,10 @@ final class Audit {
                 .setId(key.id())
                 .setName(name)
                 .build();
+    }
+
+    private static AuditSubject user(String inSession) {
+        return named("user", inSession.isEmpty() ? "root" : inSession);
     }
 
     private static AuditSubject named(String type, String name) {

@@ -50,6 +50,7 @@ final class Actions {
         PayloadActions.addTo(actions);
         ClusterActions.addTo(actions);
         UserActions.addTo(actions);
+        AccountActions.addTo(actions);
         return router;
     }
 

@@ -72,7 +72,7 @@ public final class Dashboard implements Handler {
         var cache = new PageCache(context);
         var shells = new Shells(context.control(), random);
         Rule exec = ControlCalls.exec().rule();
-        new Pages(cache, context).addTo(router);
+        new Pages(cache, context, exchange -> identities.reader(exchange)).addTo(router);
         Actions.addTo(router, context.control(), cache::clear)
                 .add("GET", "/lines", ControlCalls.serviceLogs().rule(), new LogLines(context)::send)
                 .add("POST", "/terminal/{task}", exec.named("UseTerminal"), shells::run)

@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Actor;
+import dev.muster.api.ListedSession;
 import dev.muster.api.User;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpFailure;
@@ -10,11 +11,13 @@ import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Session;
 import dev.muster.manager.dashboard.session.Sessions;
+import dev.muster.manager.login.SessionEnds;
 import dev.muster.manager.login.SignIn;
 import dev.muster.manager.write.CurrentActor;
 import dev.muster.rpc.RpcFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -53,14 +56,22 @@ record LoginRoutes(
     void acceptInvitation(Exchange exchange) throws IOException {
         identities.requireProxyIfAny(exchange);
         Form form = Form.of(exchange);
-        String address = identities.address(exchange);
+        var session = listed(form.text("user"), exchange);
         try {
             var invitations = context.control().get().invitations();
-            User user = invitations.accept(form.text("user"), form.text("invitation"), form.text("password"), address);
-            respond(exchange, sessions.start(user));
+            User user = invitations.accept(session, form.text("invitation"), form.text("password"));
+            respond(exchange, sessions.start(user, began(session)));
         } catch (RpcFailure failure) {
             throw new HttpFailure(failure.code().httpStatus(), failure.text());
         }
+    }
+
+    private ListedSession listed(String name, Exchange exchange) {
+        return sessions.listed(name, exchange, identities.address(exchange));
+    }
+
+    private static Instant began(ListedSession session) {
+        return Instant.ofEpochMilli(session.getBeganMs());
     }
 
     /** Answers with the half of the session that the page keeps; the other one is a cookie. */
@@ -76,23 +87,24 @@ record LoginRoutes(
         if (!codes.use(code)) {
             throw new HttpFailure(401, "this link has been used, or is older than 10 minutes");
         }
-        note("root", identities.address(exchange));
-        return sessions.startOfRoot();
+        var session = listed(SessionEnds.OF_LINK, exchange);
+        note("root", session);
+        return sessions.startOfRoot(began(session));
     }
 
     private Sessions.Credentials byPassword(Exchange exchange, String name, String password) {
         identities.requireProxyIfAny(exchange);
         var users = context.control().get().users();
-        String address = identities.address(exchange);
+        var session = listed(name, exchange);
         boolean local = !context.contact().get().outage().isEmpty();
         SignIn outcome = local
-                ? users.signInLocally(name, password, address, sessions.knows(exchange, name))
-                : users.signIn(name, password, address, sessions.knows(exchange, name));
+                ? users.signInLocally(name, password, session.getAddress(), sessions.knows(exchange, name))
+                : users.signIn(session, password, sessions.knows(exchange, name));
         if (local && outcome instanceof SignIn.Known) {
-            note(name, address);
+            LOG.log(System.Logger.Level.INFO, "login as {0} from {1}", name, session.getAddress());
         }
         return switch (outcome) {
-            case SignIn.Known known -> sessions.start(known.user());
+            case SignIn.Known known -> sessions.start(known.user(), began(session));
             case SignIn.Unknown _ -> throw new HttpFailure(401, "the name or the password is wrong");
             case SignIn.Later later ->
                 throw new HttpFailure(
@@ -115,12 +127,14 @@ record LoginRoutes(
 
     private Sessions.Credentials byProvider(Exchange exchange, Form form) {
         OpenId.Person person = provider(exchange).finish(form.text("site"), form.text("provided"), form.text("state"));
-        note(person.name(), identities.address(exchange));
-        return sessions.startExternal(person.name(), person.role());
+        var session = listed(person.name(), exchange);
+        note(person.name(), session);
+        return sessions.startExternal(person.name(), person.role(), began(session));
     }
 
-    /** Records a login in the audit log, if the cluster can accept writes. */
-    private void note(String name, String address) {
+    /** Records a login in the audit log and in the list of sign-ins, if the cluster can accept writes. */
+    private void note(String name, ListedSession session) {
+        String address = session.getAddress();
         if (context.contact().get().leaderless().isPresent()) {
             LOG.log(System.Logger.Level.INFO, "login as {0} from {1}", name, address);
             return;
@@ -128,7 +142,7 @@ record LoginRoutes(
         Actor actor = Actor.newBuilder().setName(name).setAddress(address).build();
         try {
             CurrentActor.as(actor, () -> {
-                context.control().get().dashboard().noteLogin();
+                context.control().get().dashboard().noteLogin(session);
                 return actor;
             });
         } catch (ControlFailure failure) {

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.Kind;
 import dev.muster.http.HttpFailure;
+import dev.muster.manager.dashboard.page.JteaccountGenerated;
 import dev.muster.manager.dashboard.page.JteauditGenerated;
 import dev.muster.manager.dashboard.page.JtedeployGenerated;
 import dev.muster.manager.dashboard.page.JtehealthGenerated;
@@ -21,6 +22,8 @@ import dev.muster.manager.dashboard.page.JteuserGenerated;
 import dev.muster.manager.dashboard.page.JteusersGenerated;
 import dev.muster.manager.dashboard.page.JtevolumeGenerated;
 import dev.muster.manager.dashboard.page.JtevolumesGenerated;
+import dev.muster.manager.dashboard.session.Reader;
+import dev.muster.manager.dashboard.view.AccountView;
 import dev.muster.manager.dashboard.view.AuditView;
 import dev.muster.manager.dashboard.view.DeployView;
 import dev.muster.manager.dashboard.view.Frame;
@@ -130,10 +133,14 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                 : render(JtevolumeGenerated::render, "volume", VolumeView.of(model.state(), request.name()));
     }
 
-    String users() {
+    String account(Reader reader) {
+        return render(JteaccountGenerated::render, AccountView.of(model, reader, request.role()));
+    }
+
+    String users(Reader reader) {
         return isList()
-                ? render(JteusersGenerated::render, UsersView.of(model, request.query()))
-                : render(JteuserGenerated::render, "user", UserView.of(model, request.name()));
+                ? render(JteusersGenerated::render, UsersView.of(model, request.query(), reader))
+                : render(JteuserGenerated::render, "user", UserView.of(model, request.name(), reader));
     }
 
     String audit() {

@@ -8,6 +8,7 @@ import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.manager.dashboard.page.JtedocumentGenerated;
 import dev.muster.manager.dashboard.page.JteshellGenerated;
+import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.manager.dashboard.view.Query;
@@ -19,16 +20,23 @@ import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The routes of the pages. A page is made from the caller's view of the cluster. Any thread. */
-record Pages(PageCache cache, DashboardContext context) {
+record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reader> readers) {
     static final String PREFIX = "/view/";
 
     /** More parameters than any page uses. */
     private static final int MAX_PARAMETERS = 20;
+
+    /** For callers who have no sessions. */
+    Pages(PageCache cache, DashboardContext context) {
+        this(cache, context, exchange -> new Reader(exchange.caller().name(), Optional.empty(), ""));
+    }
 
     Router addTo(Router router) {
         Rule all = Rule.view(ObjectType.OBJECT);
@@ -43,7 +51,14 @@ record Pages(PageCache cache, DashboardContext context) {
         add(router, "secrets", all, page -> page.payloads(Kind.KIND_SECRET));
         add(router, "configs", all, page -> page.payloads(Kind.KIND_CONFIG));
         add(router, "volumes", all, PageRenderer::volumes);
-        add(router, "users", Rule.of(UserRole.ADMIN, "UsersView", ObjectType.OBJECT), PageRenderer::users);
+        Rule users = Rule.of(UserRole.ADMIN, "UsersView", ObjectType.OBJECT);
+        router.add("GET", PREFIX + "account", all, exchange -> sendOwn(exchange, "account", "", PageRenderer::account))
+                .add("GET", PREFIX + "users", users, exchange -> sendOwn(exchange, "users", "", PageRenderer::users))
+                .add(
+                        "GET",
+                        PREFIX + "users/{name...}",
+                        users,
+                        exchange -> sendOwn(exchange, "users", exchange.pathParameter("name"), PageRenderer::users));
         add(router, "audit", ControlCalls.listAudit().rule().named("AuditView"), PageRenderer::audit);
         router.add(
                 "GET",
@@ -88,7 +103,20 @@ record Pages(PageCache cache, DashboardContext context) {
                 JteshellGenerated.render(out, null, assets.address("vendor/xterm.css"), assets.address("shell.js")));
     }
 
+    /** Sends a page that differs from session to session. */
+    private void sendOwn(Exchange exchange, String page, String name, BiFunction<PageRenderer, Reader, String> render)
+            throws IOException {
+        Reader reader = readers.apply(exchange);
+        send(exchange, page, name, reader.toString(), renderer -> render.apply(renderer, reader));
+    }
+
     private void send(Exchange exchange, String page, String name, Function<PageRenderer, String> render)
+            throws IOException {
+        send(exchange, page, name, "", render);
+    }
+
+    /** @param reader only requests with the same one share the page */
+    private void send(Exchange exchange, String page, String name, String reader, Function<PageRenderer, String> render)
             throws IOException {
         var query = new TreeMap<String, String>();
         exchange.queryNames().stream()
@@ -98,7 +126,7 @@ record Pages(PageCache cache, DashboardContext context) {
         var request = new PageRenderer.Request(
                 page, name, exchange.caller().role(), new Query(query), LogSearch.of(exchange::queryAll));
         Views.View view = context.views().of(exchange.caller());
-        String html = cache.page(view, exchange.path() + " " + request, model -> {
+        String html = cache.page(view, reader + " " + exchange.path() + " " + request, model -> {
             var freshness = Freshness.of(model.state(), context.contact().get(), model.now());
             return render.apply(new PageRenderer(request, view, model, context.host(), freshness));
         });

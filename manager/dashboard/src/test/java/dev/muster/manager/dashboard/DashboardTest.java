@@ -163,7 +163,7 @@ class DashboardTest {
         User ann =
                 User.newBuilder().setId("u1").setName("ann").setRole("operator").build();
         cluster.put(ann);
-        Sessions.Credentials credentials = new Sessions(() -> secret, cluster::state, this::now).start(ann);
+        Sessions.Credentials credentials = new Sessions(() -> secret, cluster::state, this::now).start(ann, now());
         String cookie = credentials.cookie().substring(0, credentials.cookie().indexOf(';'));
         var session = Map.of("Cookie", cookie, "Muster-Key", credentials.key());
         assertThat(getPage("/nodes", session).status()).isEqualTo(200);

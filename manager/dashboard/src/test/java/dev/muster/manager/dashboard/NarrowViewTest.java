@@ -70,7 +70,7 @@ class NarrowViewTest {
     private static final String OBJECT_OF_SHOP = "(?s)<main.*shop(_|[.]yml|</a></th>)|There is shop_db";
 
     /** They show no object of a stack. */
-    private static final Set<String> OTHER_PAGES = Set.of("health", "{page...}");
+    private static final Set<String> OTHER_PAGES = Set.of("account", "health", "{page...}");
 
     private final Simulation cluster = new Simulation(1);
 

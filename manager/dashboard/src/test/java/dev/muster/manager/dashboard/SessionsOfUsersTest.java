@@ -22,7 +22,7 @@ class SessionsOfUsersTest {
 
     private AskedExchange signedIn() {
         cluster.put(ann);
-        Sessions.Credentials credentials = sessions.start(ann);
+        Sessions.Credentials credentials = sessions.start(ann, now);
         String cookie = credentials.cookie().substring(0, credentials.cookie().indexOf(';'));
         return new AskedExchange("GET", "/view/", Map.of("Cookie", cookie, "Muster-Key", credentials.key()), "");
     }

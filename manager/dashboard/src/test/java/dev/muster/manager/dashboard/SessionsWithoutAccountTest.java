@@ -33,7 +33,7 @@ class SessionsWithoutAccountTest {
 
     @Test
     void aPersonOfAProviderCanBeSignedOut() {
-        var credentials = managers.sessions.startExternal("oidc:ann", UserRole.ADMIN);
+        var credentials = managers.sessions.startExternal("oidc:ann", UserRole.ADMIN, managers.now);
         var session = Map.of("Cookie", credentials.cookie(), "Muster-Key", credentials.key());
         assertThat(Managers.getPage(first, session).status()).isEqualTo(200);
 

@@ -3,6 +3,7 @@ package dev.muster.manager.control.user;
 import com.google.protobuf.ByteString;
 import dev.muster.api.Actor;
 import dev.muster.api.CreateUserRequest;
+import dev.muster.api.ListedSession;
 import dev.muster.api.Timestamps;
 import dev.muster.api.User;
 import dev.muster.manager.control.request.ControlFailure;
@@ -71,20 +72,25 @@ public final class Invitations {
     /**
      * Gives the user the password, and signs the user in: all earlier sessions end.
      *
-     * @param address where the request comes from
+     * @param session the session that is to begin, with the user's name and address
      * @throws ControlFailure if the code is no longer valid, or the password is not acceptable
      */
-    public User accept(String name, String code, String password, String address) {
+    public User accept(ListedSession session, String code, String password) {
+        var name = session.getName();
         var now = clock.instant();
         // The code is checked first: hashing a password is too expensive to do for unauthenticated callers.
         invited(transactions.read(), name, code, now);
         var kept = users.kept(password);
-        var actor = Actor.newBuilder().setName(name).setAddress(address).build();
+        var actor = Actor.newBuilder()
+                .setName(name)
+                .setAddress(session.getAddress())
+                .build();
         var updated = CurrentActor.as(
                 actor,
                 () -> transactions.write("AcceptInvitation", User.class, (state, changes) -> {
                     var user = invited(state, name, code, now);
-                    var next = user.toBuilder()
+                    var next = Users.listing(
+                                    state, user.toBuilder().clearSessions().build(), session)
                             .setPassword(kept)
                             .setSessionEpoch(user.getSessionEpoch() + 1)
                             .setLastLogin(Timestamps.of(now))

@@ -3,16 +3,21 @@ package dev.muster.manager.control.user;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
 import dev.muster.api.DashboardState;
+import dev.muster.api.ListedSession;
 import dev.muster.http.HttpCaller;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.login.SessionEnds;
+import dev.muster.manager.login.SessionLists;
+import dev.muster.manager.state.FeatureLevels;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * The dashboard state that all managers share: whether the dashboard is open, and which sessions have ended. Any
+ * The dashboard state that all managers share: whether the dashboard is open, and which sessions have begun and ended. Any
  * thread; blocks.
  */
 public final class SharedDashboard {
@@ -45,8 +50,36 @@ public final class SharedDashboard {
     }
 
     /** Records that the caller has signed in with a link or an identity provider. */
-    public void noteLogin() {
-        transactions.note(AuditEntry.newBuilder().setAction("Login").build());
+    public void noteLogin(ListedSession session) {
+        if (!FeatureLevels.listsSessions(transactions.afterwards())) {
+            transactions.note(AuditEntry.newBuilder().setAction("Login").build());
+            return;
+        }
+        change(
+                "Login",
+                state -> state.toBuilder()
+                        .clearSessions()
+                        .addAllSessions(SessionLists.with(
+                                state.getSessionsList(), session, state, SessionLists.MAX_WITHOUT_ACCOUNT))
+                        .build());
+    }
+
+    /**
+     * Ends a session of the lists on all managers.
+     *
+     * @param own whether it is one of the caller's, which the audit log records as a logout
+     */
+    public void endListed(String name, Instant began, boolean own) {
+        var state = transactions.read();
+        var shared = Lookup.cluster(state).getDashboard();
+        boolean listed = Stream.concat(
+                        shared.getSessionsList().stream(),
+                        state.userNamed(name).stream().flatMap(user -> user.getSessionsList().stream()))
+                .anyMatch(one -> one.getName().equals(name) && one.getBeganMs() == began.toEpochMilli());
+        if (!listed || SessionEnds.ended(shared, name, began)) {
+            throw ControlFailure.precondition("This sign-in is no longer in the list. Nothing was done.");
+        }
+        change(own ? "Logout" : "EndSession", ends -> SessionEnds.end(ends, name, began, clock.instant()));
     }
 
     private void change(String origin, UnaryOperator<DashboardState> change) {

@@ -3,11 +3,14 @@ package dev.muster.manager.control.user;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.Actor;
+import dev.muster.api.Cluster;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.CreateUserResponse;
+import dev.muster.api.DashboardState;
 import dev.muster.api.Ids;
 import dev.muster.api.ListUsersRequest;
 import dev.muster.api.ListUsersResponse;
+import dev.muster.api.ListedSession;
 import dev.muster.api.PasswordHash;
 import dev.muster.api.RemoveUserRequest;
 import dev.muster.api.RemoveUserResponse;
@@ -22,10 +25,13 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.login.LoginDelays;
 import dev.muster.manager.login.Passwords;
 import dev.muster.manager.login.SessionEnds;
+import dev.muster.manager.login.SessionLists;
 import dev.muster.manager.login.SignIn;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.write.CurrentActor;
+import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.UserRole;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -93,8 +99,10 @@ public final class Users {
                 .build();
         var created = transactions.write("CreateUser", User.class, (state, changes) -> {
             requireFree(state, name);
-            changes.create(user);
-            return user;
+            // No earlier account of this name has had this epoch, so its sessions do not come back.
+            var first = user.toBuilder().setSessionEpoch(state.version()).build();
+            changes.create(first);
+            return first;
         });
         return CreateUserResponse.newBuilder()
                 .setUser(shown(created))
@@ -160,13 +168,50 @@ public final class Users {
             role.ifPresent(given -> next.setRole(given.word()));
             password.ifPresent(next::setPassword);
             if (request.getEndSessions() || !next.build().equals(user)) {
-                next.setSessionEpoch(user.getSessionEpoch() + 1);
+                next.setSessionEpoch(user.getSessionEpoch() + 1).clearSessions();
                 requireOtherAdmin(state, changes, user, next.build());
                 changes.update(next.build());
             }
             return next.build();
         });
         return UpdateUserResponse.newBuilder().setUser(shown(updated)).build();
+    }
+
+    /**
+     * A user's change of their own password. The present one is checked as at a login. All other sessions end.
+     *
+     * @param keptBeganMs when the session began that goes on
+     */
+    public void changePassword(String name, String present, String password, String address, long keptBeganMs) {
+        User checked = switch (check(transactions::read, name, present, address, false)) {
+            case SignIn.Known known -> known.user();
+            case SignIn.Unknown _ -> throw ControlFailure.invalid("The present password is wrong.");
+            case SignIn.Later later ->
+                throw new ControlFailure(
+                        RpcCode.RESOURCE_EXHAUSTED,
+                        "Too many attempts have failed: try again in "
+                                + Math.max(1, later.in().toSeconds()) + " s.");
+        };
+        var hash = kept(password);
+        transactions.commit("ChangePassword", (state, changes) -> {
+            var user = person(state, name);
+            if (user.getSessionEpoch() != checked.getSessionEpoch()) {
+                throw ControlFailure.precondition("the account was changed just now: sign in again");
+            }
+            changes.update(user.toBuilder()
+                    .setPassword(hash)
+                    .clearInvitation()
+                    .clearInvitationEndsAt()
+                    .setSessionEpoch(user.getSessionEpoch() + 1)
+                    .setKeptInEpoch(user.getSessionEpoch() + 1)
+                    .setKeptBeganMs(keptBeganMs)
+                    .clearSessions()
+                    .addAllSessions(user.getSessionsList().stream()
+                            .filter(session -> session.getBeganMs() == keptBeganMs)
+                            .toList())
+                    .build());
+            return name;
+        });
     }
 
     public RemoveUserResponse remove(RemoveUserRequest request) {
@@ -211,12 +256,12 @@ public final class Users {
      * Checks a name and a password. Successful logins go into the audit log. Failed logins go only into this manager's
      * journal, because outsiders must not be able to fill the managers' log.
      *
-     * @param address where the request comes from
+     * @param session the session that is to begin, with the user's name and address
      * @param known whether the browser was signed in as this user before; if so, guesses by others do not delay it
      */
-    public SignIn signIn(String name, String password, String address, boolean known) {
-        var outcome = check(transactions::read, name, password, address, known);
-        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(signedIn(user, address))) : outcome;
+    public SignIn signIn(ListedSession session, String password, boolean known) {
+        var outcome = check(transactions::read, session.getName(), password, session.getAddress(), known);
+        return outcome instanceof SignIn.Known(User user) ? new SignIn.Known(shown(signedIn(user, session))) : outcome;
     }
 
     /** The same for a manager that has no leader: it uses the accounts that it knows, and stores nothing. */
@@ -248,9 +293,11 @@ public final class Users {
         return new SignIn.Known(user.orElseThrow());
     }
 
-    private User signedIn(User user, String address) {
-        var actor =
-                Actor.newBuilder().setName(user.getName()).setAddress(address).build();
+    private User signedIn(User user, ListedSession session) {
+        var actor = Actor.newBuilder()
+                .setName(user.getName())
+                .setAddress(session.getAddress())
+                .build();
         return CurrentActor.as(
                 actor,
                 () -> transactions.write("Login", User.class, (state, changes) -> {
@@ -258,7 +305,7 @@ public final class Users {
                     if (!stored.getPassword().equals(user.getPassword())) {
                         throw ControlFailure.precondition("the password was changed just now: sign in again");
                     }
-                    var next = stored.toBuilder()
+                    var next = listing(state, stored, session)
                             .setLastLogin(Timestamps.of(clock.instant()))
                             .build();
                     changes.update(next);
@@ -266,8 +313,20 @@ public final class Users {
                 }));
     }
 
+    /** The user with one more session in the list, if the cluster has such lists. */
+    static User.Builder listing(ClusterState state, User user, ListedSession session) {
+        if (!FeatureLevels.listsSessions(state)) {
+            return user.toBuilder();
+        }
+        var ends = state.cluster().map(Cluster::getDashboard).orElse(DashboardState.getDefaultInstance());
+        return user.toBuilder()
+                .clearSessions()
+                .addAllSessions(SessionLists.with(user.getSessionsList(), session, ends, SessionLists.MAX_PER_ACCOUNT));
+    }
+
     static User shown(User user) {
         return user.toBuilder()
+                .clearSessions()
                 .clearPassword()
                 .clearInvitation()
                 .clearInvitationEndsAt()

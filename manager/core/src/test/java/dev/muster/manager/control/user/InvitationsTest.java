@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.muster.api.ListUsersRequest;
+import dev.muster.api.ListedSession;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.login.SignIn;
 import java.time.Duration;
@@ -23,11 +24,15 @@ class InvitationsTest {
     }
 
     private void accept(String name, String with) {
-        invitations.accept(name, with, PASSWORD, "192.0.2.1");
+        invitations.accept(session(name), with, PASSWORD);
     }
 
     private boolean isKnown() {
-        return fixture.control.users().signIn("ann", PASSWORD, "192.0.2.1", false) instanceof SignIn.Known;
+        return fixture.control.users().signIn(session("ann"), PASSWORD, false) instanceof SignIn.Known;
+    }
+
+    private static ListedSession session(String name) {
+        return ListedSession.newBuilder().setName(name).setAddress("192.0.2.1").build();
     }
 
     @Test

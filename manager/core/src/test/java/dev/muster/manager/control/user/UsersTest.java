@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.CreateUserRequest;
 import dev.muster.api.ListUsersRequest;
+import dev.muster.api.ListedSession;
 import dev.muster.api.RemoveUserRequest;
 import dev.muster.api.UpdateUserRequest;
 import dev.muster.api.User;
@@ -33,7 +34,11 @@ class UsersTest {
     }
 
     private SignIn signIn(String name, String password) {
-        return users.signIn(name, password, "10.0.0.7", false);
+        return users.signIn(session(name), password, false);
+    }
+
+    private static ListedSession session(String name) {
+        return ListedSession.newBuilder().setName(name).setAddress("10.0.0.7").build();
     }
 
     @Test
@@ -112,6 +117,6 @@ class UsersTest {
             signIn("ann", "guess " + i);
         }
         assertThat(signIn("ann", PASSWORD)).isInstanceOf(SignIn.Later.class);
-        assertThat(users.signIn("ann", PASSWORD, "10.0.0.7", true)).isInstanceOf(SignIn.Known.class);
+        assertThat(users.signIn(session("ann"), PASSWORD, true)).isInstanceOf(SignIn.Known.class);
     }
 }

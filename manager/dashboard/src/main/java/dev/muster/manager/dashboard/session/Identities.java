@@ -29,6 +29,14 @@ public final class Identities implements Gate.Callers {
                 .orElseThrow(() -> maySignIn(exchange) ? new HttpFailure(401, "sign in first") : notThroughProxy());
     }
 
+    /** The caller of a request that has passed the gate, with their session. */
+    public Reader reader(Exchange exchange) {
+        return new Reader(
+                exchange.caller().name(),
+                isKnownByProxy(exchange) ? Optional.empty() : sessions.session(exchange),
+                sessions.keyId());
+    }
+
     private static HttpFailure notThroughProxy() {
         return new HttpFailure(
                 403,

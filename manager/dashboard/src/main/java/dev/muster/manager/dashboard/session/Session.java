@@ -2,9 +2,9 @@ package dev.muster.manager.dashboard.session;
 
 import dev.muster.api.User;
 import dev.muster.manager.login.SessionEnds;
+import dev.muster.manager.login.SessionLists;
 import dev.muster.rpc.UserRole;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
@@ -17,7 +17,6 @@ import java.util.Optional;
  */
 public record Session(String name, String grant, Instant began) {
     private static final String ROOT = SessionEnds.OF_LINK;
-    private static final Duration IDLE = Duration.ofHours(12);
 
     static Session of(User user, Instant now) {
         return new Session(user.getName(), Long.toString(user.getSessionEpoch()), now);
@@ -30,6 +29,12 @@ public record Session(String name, String grant, Instant began) {
 
     static Session external(String name, UserRole role, Instant now) {
         return new Session(name, role.word(), now);
+    }
+
+    /** Whether the account has not ended this session, by a new role or password, or by signing out everywhere. */
+    boolean isOf(User user) {
+        return Long.toString(user.getSessionEpoch()).equals(grant)
+                || (user.getKeptInEpoch() == user.getSessionEpoch() && user.getKeptBeganMs() == began.toEpochMilli());
     }
 
     boolean isOfRoot() {
@@ -46,7 +51,7 @@ public record Session(String name, String grant, Instant began) {
      * after its start, because its role is not trusted for longer.
      */
     boolean lasts(Instant used, Instant now) {
-        return now.isBefore((given().isPresent() ? began : used).plus(IDLE))
+        return now.isBefore((given().isPresent() ? began : used).plus(SessionLists.IDLE))
                 && now.isBefore(began.plus(SessionEnds.MAX_DURATION));
     }
 

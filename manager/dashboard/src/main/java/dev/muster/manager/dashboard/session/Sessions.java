@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.session;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.DashboardState;
+import dev.muster.api.ListedSession;
 import dev.muster.api.User;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
@@ -44,6 +45,7 @@ public final class Sessions {
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(10);
 
     private static final int MAX_ENDED = 1000;
+    private static final int KEY_ID_LENGTH = 8;
 
     private final Supplier<byte[]> secret;
     private final Supplier<ClusterState> state;
@@ -73,18 +75,34 @@ public final class Sessions {
         this.clock = clock;
     }
 
-    public Credentials start(User user) {
-        return start(Session.of(user, clock.instant()));
+    /** Describes a session that is about to begin, for the lists of sign-ins. */
+    public ListedSession listed(String name, Exchange exchange, String address) {
+        return ListedSession.newBuilder()
+                .setName(name)
+                .setBeganMs(clock.millis())
+                .setAddress(address)
+                .setBrowser(Browsers.name(exchange.header("User-Agent").orElse("")))
+                .setKeyId(keyId())
+                .build();
+    }
+
+    /** Changes with the secret, and gives nothing of it away. */
+    public String keyId() {
+        return seal("id", "").substring(0, KEY_ID_LENGTH);
+    }
+
+    public Credentials start(User user, Instant began) {
+        return start(Session.of(user, began));
     }
 
     /** Starts a session for a login by link. Only root on a manager can get a link. */
-    public Credentials startOfRoot() {
-        return start(Session.ofRoot(clock.instant()));
+    public Credentials startOfRoot(Instant began) {
+        return start(Session.ofRoot(began));
     }
 
     /** Starts a session for a person whom an identity provider has authenticated. */
-    public Credentials startExternal(String name, UserRole role) {
-        return start(Session.external(name, role, clock.instant()));
+    public Credentials startExternal(String name, UserRole role, Instant began) {
+        return start(Session.external(name, role, began));
     }
 
     private Credentials start(Session session) {
@@ -154,7 +172,7 @@ public final class Sessions {
         return session.given()
                 .or(() -> state.get()
                         .userNamed(session.name())
-                        .filter(user -> Long.toString(user.getSessionEpoch()).equals(session.grant()))
+                        .filter(session::isOf)
                         .flatMap(user -> UserRole.of(user.getRole())))
                 .map(role -> new HttpCaller(session.name(), role, address));
     }
@@ -167,7 +185,7 @@ public final class Sessions {
                 .isPresent();
     }
 
-    private Optional<Session> session(Exchange exchange) {
+    Optional<Session> session(Exchange exchange) {
         return valid(exchange).map(Used::session);
     }
 

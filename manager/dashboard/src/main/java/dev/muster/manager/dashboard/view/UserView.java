@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.User;
+import dev.muster.manager.dashboard.session.Reader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,16 +12,21 @@ import java.util.Optional;
  * @param fields the fields that each form sends: which user, and which state was shown
  * @param done the user's actions, newest first
  */
-public record UserView(Summary summary, UsersView.Row user, Map<String, String> fields, List<AuditView.Entry> done)
+public record UserView(
+        Summary summary,
+        UsersView.Row user,
+        Map<String, String> fields,
+        SessionList sessions,
+        List<AuditView.Entry> done)
         implements PageView {
     private static final int MAX_DONE = 20;
 
     /** Empty if there is no such user. */
-    public static Optional<UserView> of(PageModel model, String name) {
-        return model.state().userNamed(name).map(user -> of(model, user));
+    public static Optional<UserView> of(PageModel model, String name, Reader reader) {
+        return model.state().userNamed(name).map(user -> of(model, user, reader));
     }
 
-    private static UserView of(PageModel model, User user) {
+    private static UserView of(PageModel model, User user, Reader reader) {
         var row = UsersView.row(model, user);
         return new UserView(
                 new Summary(
@@ -32,6 +38,7 @@ public record UserView(Summary summary, UsersView.Row user, Map<String, String> 
                         user.getName()),
                 row,
                 Map.of("user", user.getName(), "was", user.getRole()),
+                SessionList.of(model, reader, user.getName()),
                 AuditView.entries(model).stream()
                         .filter(entry -> entry.who().equals(user.getName()))
                         .limit(MAX_DONE)

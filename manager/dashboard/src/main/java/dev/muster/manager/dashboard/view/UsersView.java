@@ -1,16 +1,18 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.User;
+import dev.muster.manager.dashboard.session.Reader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The list of users and their roles. Pure. */
-public record UsersView(Summary summary, Page<Row> users) implements PageView {
+/** The lists of users, sign-ins and client certificates. One filter applies to all. Pure. */
+public record UsersView(Summary summary, Page<Row> users, SessionList sessions, ClientList clients)
+        implements PageView {
 
     public record Row(String name, String role, Optional<Age> lastLogin, Age created) {}
 
-    public static UsersView of(PageModel model, Query query) {
+    public static UsersView of(PageModel model, Query query, Reader reader) {
         List<Row> rows = model.state().users().values().stream()
                 .map(user -> row(model, user))
                 .sorted(Comparator.comparing(Row::name))
@@ -28,7 +30,11 @@ public record UsersView(Summary summary, Page<Row> users) implements PageView {
                                 + (admins == 1 ? " is admin." : " are admins."),
                         "",
                         "users");
-        return new UsersView(summary, Page.of(rows, row -> row.name() + " " + row.role(), query));
+        return new UsersView(
+                summary,
+                Page.of(rows, row -> row.name() + " " + row.role(), query),
+                SessionList.filtered(model, reader, query.text("q")),
+                ClientList.of(model, query.text("q")));
     }
 
     static Row row(PageModel model, User user) {

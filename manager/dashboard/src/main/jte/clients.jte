@@ -1,0 +1,50 @@
+@import dev.muster.manager.dashboard.view.ClientList
+@import java.util.Map
+@param ClientList list
+<section class="section" id="clients">
+  @template.heading(title = "Client certificates", note = "for the API over TCP")
+  <div class="stack">
+    @if(list.rows().isEmpty())
+      <p class="muted">None is listed. <code>muster client create --role ROLE NAME</code> makes one.</p>
+    @else
+      <table class="responsive">
+        <thead>
+          <tr>
+            <th>Name</th>
+            <th>Role</th>
+            <th class="num">Made</th>
+            <th class="num">Expires</th>
+            <th><span class="sr-only">Action</span></th>
+          </tr>
+        </thead>
+        <tbody>
+          @for(var row : list.rows())
+            <tr>
+              <th scope="row">${row.name()}</th>
+              <td>${row.role()}</td>
+              <td class="num" data-label="Made">${row.made().dateTime()}</td>
+              <td class="num" data-label="Expires">${row.hasExpired() ? "expired" : "in " + row.expires().ahead()}</td>
+              <td class="num"><button class="plain" data-dialog="revoke-${row.fingerprint()}">Revoke…</button></td>
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+      @if(list.more() > 0)
+        <p>${list.more()} more are not shown. The filter finds them.</p>
+      @endif
+    @endif
+  </div>
+</section>
+@for(var row : list.rows())
+  @template.dialog(
+    id = "revoke-" + row.fingerprint(),
+    path = "/do/revoke-client",
+    title = "Revoke the certificate of " + row.name() + "?",
+    command = "muster client rm " + row.name(),
+    button = "Revoke",
+    fields = Map.of("client", row.name(), "fingerprint", row.fingerprint()),
+    content = @`
+      <p>Its connections are closed, and it never works again.</p>
+      @template.confirmation(label = "Type the name")
+    `)
+@endfor

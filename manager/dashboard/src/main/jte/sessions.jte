@@ -1,0 +1,58 @@
+@import dev.muster.manager.dashboard.view.SessionList
+@import dev.muster.manager.login.SessionLists
+@param SessionList list
+@param String path
+@param boolean named = false
+<section class="section" id="sign-ins">
+  @template.heading(title = "Sign-ins", note = "ending one also closes its shells and logs")
+  <div class="stack">
+    @if(!list.kept())
+      <p>Sign-ins are listed once every manager runs this version.</p>
+    @elseif(list.rows().isEmpty())
+      <p class="muted">None is listed.</p>
+    @else
+      <table class="responsive">
+        <thead>
+          <tr>
+            <th>${named ? "Who" : "Browser"}</th>
+            <th>How</th>
+            <th>From</th>
+            <th class="num">Since</th>
+            <th><span class="sr-only">Action</span></th>
+          </tr>
+        </thead>
+        <tbody>
+          @for(var row : list.rows())
+            <tr>
+              <th scope="row">${named ? row.who() : row.browser()}</th>
+              <td>${row.how()}</td>
+              <td data-label="From">${row.address()}@if(named), ${row.browser()}@endif</td>
+              <td class="num" data-label="Since">${row.began().minute()}</td>
+              <td class="num">
+                @if(row.current())
+                  <b>this one</b>
+                @else
+                  <form id="end-${row.who()}-${row.fields().get("began")}" data-path="${path}">
+                    @template.fields(fields = row.fields())
+                    <button class="plain">End</button>
+                    <p class="error" role="alert" hidden></p>
+                  </form>
+                @endif
+              </td>
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+      @if(list.more() > 0)
+        <p>${list.more()} more are not shown. The filter on the page Users finds them.</p>
+      @endif
+    @endif
+    <p class="muted">
+      A sign-in that was not used for ${SessionLists.IDLE.toHours()} hours has ended, but may still be listed.
+      Not listed are sign-ins at a proxy, those made while the managers had no majority or one ran an older version,
+      and those before the last ${SessionLists.MAX_PER_ACCOUNT} of an account or the last
+      ${SessionLists.MAX_WITHOUT_ACCOUNT} without one. Except at a proxy, <code>muster user logout NAME</code> ends
+      these too.
+    </p>
+  </div>
+</section>
