@@ -22,27 +22,21 @@
             <div>
               <h3><a href="${problem.link()}">${problem.name()}</a> ${problem.text()}</h3>
               <p>${problem.reason()}</p>
+              @if(!problem.task().isEmpty())
+                <ol class="last-line" id="line-${problem.name()}" data-lines="/lines?tail=1&amp;task=${problem.task()}"
+                    aria-label="Last line of the task that failed"></ol>
+              @endif
             </div>
-            @if(!problem.back().isEmpty() && frame.may(UserRole.RESPONDER))
-              <div class="actions"><button data-dialog="back-${problem.back().get("id")}">Roll back…</button></div>
-            @endif
+            @template.fixes(frame = frame, fixes = problem.fixes())
           </li>
         @endfor
       </ol>
     </section>
-    @if(frame.may(UserRole.RESPONDER))
-      @for(var problem : view.problems())
-        @if(!problem.back().isEmpty())
-          @template.dialog(
-            id = "back-" + problem.back().get("id"),
-            path = "/do/rollback",
-            title = "Go back to what " + problem.name() + " was before?",
-            command = "muster service rollback " + problem.name(),
-            button = "Roll back",
-            fields = problem.back(),
-            content = @`<p>To ${problem.previous()}.</p>`)
-        @endif
-      @endfor
+    @if(view.moreProblems() > 0)
+      <section class="section">
+        <header></header>
+        <p>And ${view.moreProblems()} more. <a href="/services?state=failing">See all services in trouble</a></p>
+      </section>
     @endif
   @endif
   @if(!view.updates().isEmpty())

@@ -20,27 +20,7 @@
   `,
   content = @`
     @if(view.why().isPresent())
-      !{var why = view.why().get();}
-      <section class="section">
-        <header>
-          <h2>Why</h2>
-          <p>${why.where()}</p>
-        </header>
-        <div class="stack">
-          <div class="diagnosis">
-            <i class="mark bad"></i>
-            <p>
-              <b>${why.what()}</b>
-              @if(!why.hint().isEmpty())
-                <br>
-                <span class="muted">${why.hint()}</span>
-              @endif
-            </p>
-          </div>
-          <ol class="well lines last" id="last-lines" data-lines="/lines?tail=10&amp;task=${why.task()}"
-              aria-label="Last lines of the task that failed"></ol>
-        </div>
-      </section>
+      @template.why(frame = frame, why = view.why().get())
     @endif
     @if(view.update().isPresent())
       !{var update = view.update().get();}
@@ -139,7 +119,7 @@
     @if(!view.use().charts().isEmpty())
       <section class="section">
         <header>
-          <h2>Use</h2>
+          <h2>Usage</h2>
           <p>of each task in the last 15 minutes@if(view.use().left() > 0), of those that use most@endif</p>
         </header>
         <div class="charts">

@@ -114,7 +114,7 @@ public final class FailureWatch implements AutoCloseable {
     }
 
     private synchronized void note(ClusterState state, Task task, Instant at) {
-        services.computeIfAbsent(task.getServiceId(), _ -> new Hour()).add(at, ExitTexts.how(state, task));
+        services.computeIfAbsent(task.getServiceId(), _ -> new Hour()).add(at, ExitTexts.brief(state, task));
     }
 
     /** The failures by service id; services without failures are left out. */

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param shared a label that these nodes have in common
  * @param failing names of the nodes that cannot apply what they were given
  * @param lacking services with fewer tasks than desired
+ * @param failedJobs jobs that fail
  * @param unhealthy names of other services that need attention
  * @param unsettled the summary of services that are neither healthy nor in trouble
  * @param publishes whether any service publishes a port in the routing mesh
@@ -32,6 +33,7 @@ public record ClusterHealth(
         Optional<SharedLabel> shared,
         List<String> failing,
         List<Lacking> lacking,
+        List<ServiceHealth> failedJobs,
         List<String> unhealthy,
         int services,
         Optional<Summary> unsettled,
@@ -60,11 +62,12 @@ public record ClusterHealth(
                 SharedLabel.of(down, state.nodes().values()),
                 Nodes.names(Nodes.failing(state)),
                 troubled.stream()
-                        .filter(ClusterHealth::lacks)
+                        .filter(one -> lacks(one) && !one.isFailedJob())
                         .map(one -> new Lacking(one.name(), one.running(), one.desired()))
                         .toList(),
+                troubled.stream().filter(ServiceHealth::isFailedJob).toList(),
                 troubled.stream()
-                        .filter(one -> !lacks(one))
+                        .filter(one -> !lacks(one) && !one.isFailedJob())
                         .map(ServiceHealth::name)
                         .toList(),
                 model.services().size(),
@@ -104,7 +107,8 @@ public record ClusterHealth(
 
     /** The summary at the top of the page. */
     public Summary summary() {
-        int problems = down.size() + silent.size() + failing.size() + lacking.size() + unhealthy.size();
+        int problems =
+                down.size() + silent.size() + failing.size() + lacking.size() + failedJobs.size() + unhealthy.size();
         if (problems == 0) {
             return healthy();
         }
@@ -130,7 +134,7 @@ public record ClusterHealth(
         if (!others.isEmpty() && !apart) {
             parts.add(others);
         }
-        boolean lost = lacking.stream().anyMatch(one -> one.running() == 0);
+        boolean lost = !failedJobs.isEmpty() || lacking.stream().anyMatch(one -> one.running() == 0);
         return new Summary(
                 down.isEmpty() && !lost ? Mark.WARN : Mark.BAD,
                 Words.list(parts) + ".",
@@ -152,7 +156,7 @@ public record ClusterHealth(
     }
 
     private String servicesText(int problems) {
-        if (problems == 1) {
+        if (problems == 1 && failedJobs.isEmpty()) {
             return Stream.concat(
                             lacking.stream()
                                     .map(one -> one.name()
@@ -164,6 +168,13 @@ public record ClusterHealth(
                     .orElse("");
         }
         List<String> parts = new ArrayList<>();
+        if (!failedJobs.isEmpty()) {
+            ServiceHealth job = failedJobs.getFirst();
+            parts.add(
+                    failedJobs.size() == 1
+                            ? job.name() + " " + job.predicate()
+                            : failedJobs.size() + " jobs have failed");
+        }
         if (!lacking.isEmpty()) {
             parts.add(Words.count(lacking.size(), "service is short of tasks", "services are short of tasks"));
         }

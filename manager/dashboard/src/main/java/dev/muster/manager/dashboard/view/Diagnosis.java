@@ -4,6 +4,7 @@ import dev.muster.api.FieldChange;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceVersion;
 import dev.muster.api.Task;
+import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.service.ServiceHistory;
 import dev.muster.manager.state.ClusterState;
@@ -12,51 +13,74 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a service is not healthy: the last task that failed, how often it did, and what was changed before. Pure.
+ * Why a service is not healthy: the last task that failed or why tasks wait, what was changed before, and what mends
+ * it. Pure.
  *
- * @param task the task whose last log lines may explain more
- * @param where {@code slot 2 on larch, ended 20 s ago}
+ * @param task the task whose last log lines may explain more; empty if none has started
+ * @param where {@code slot 2 on larch, ended 20 s ago}; empty if no task has failed
  * @param hint a note on which settings the last revision did and did not change; empty if the revision is older than
  *     the problem
+ * @param original the error as it is stored; empty if the page already shows it as it is
  */
-public record Diagnosis(String task, String where, String what, String hint) {
+public record Diagnosis(
+        String task,
+        String where,
+        String what,
+        String hint,
+        String original,
+        List<Fix> fixes,
+        Optional<MissingLabel> label) {
 
-    /** Empty if all is well, or no task has failed. */
+    /** Empty if all is well, or the summary of the page says all that is known. */
     static Optional<Diagnosis> of(PageModel model, Service service, ServiceHealth health) {
         ClusterState state = model.state();
         if (!health.mark().isTrouble()) {
             return Optional.empty();
         }
         Optional<SlotHealth> slot = ServiceHealth.failing(ServiceHealth.slots(state, service, model.now()));
+        Optional<Task> task = failed(state, service, health, slot);
+        if (task.isEmpty() && health.cause().kind() == Cause.Kind.UNKNOWN) {
+            return Optional.empty();
+        }
+        Cause cause = task.map(one -> ExitTexts.cause(state, one)).orElse(health.cause());
+        // The summary of the page has the reason, and one error is printed once.
+        boolean shown = health.cause().text().equals(cause.text());
+        long times = slot.map(SlotHealth::times).orElse(1L);
+        String often =
+                times > 1 ? ", " + Words.times(times) + " since " + new Age(health.since(), model.now()).clock() : "";
+        return Optional.of(new Diagnosis(
+                task.filter(Diagnosis::hasRun).map(Task::getId).orElse(""),
+                task.map(one -> where(model, one)).orElse(""),
+                Words.sentence((shown ? cause.brief() : cause.text()) + often),
+                hint(state, service, health),
+                cause.original().equals(cause.text()) ? "" : cause.original(),
+                Fix.of(health.name(), cause),
+                cause.kind() == Cause.Kind.LABEL ? MissingLabel.of(state, service) : Optional.empty()));
+    }
+
+    /** The task whose failure is the reason of a service's trouble; empty if it has another reason. */
+    static Optional<Task> failed(ClusterState state, Service service, ServiceHealth health, Optional<SlotHealth> slot) {
         // A paused update may have left the old task running.
         return slot.flatMap(SlotHealth::last)
                 .or(() -> state.tasksByService(service.getId()).stream()
                         .filter(task -> task.getRevision() == service.getRevision() && ExitTexts.isFailure(state, task))
+                        .filter(task -> health.cause().equals(Cause.NONE)
+                                || health.cause()
+                                        .original()
+                                        .equals(task.getStatus().getErr()))
                         .max(Comparator.comparing(
-                                task -> Timestamps.instant(task.getStatus().getTimestamp()))))
-                .map(task -> of(
-                        model,
-                        service,
-                        health,
-                        task,
-                        slot.map(SlotHealth::times).orElse(1L)));
+                                task -> Timestamps.instant(task.getStatus().getTimestamp()))));
     }
 
-    private static Diagnosis of(PageModel model, Service service, ServiceHealth health, Task task, long times) {
-        ClusterState state = model.state();
-        String node = SlotView.hostname(state, task.getNodeId());
+    /** A rejected task had no container, and so has no log. */
+    static boolean hasRun(Task task) {
+        return task.getStatus().getState() != TaskState.TASK_REJECTED;
+    }
 
-        String age = model.age(task.getStatus().getTimestamp()).text();
-        return new Diagnosis(
-                task.getId(),
-                (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)
-                        + ", ended " + age + " ago",
-                Words.capitalized(ExitTexts.how(state, task))
-                        + (times > 1
-                                ? ", " + times + " times since " + new Age(health.since(), model.now()).clock()
-                                : "")
-                        + ".",
-                hint(state, service, health));
+    private static String where(PageModel model, Task task) {
+        String node = SlotView.hostname(model.state(), task.getNodeId());
+        return (task.getSlot() == 0 ? "" : "slot " + task.getSlot() + " ") + (node.isEmpty() ? "" : "on " + node)
+                + ", ended " + model.age(task.getStatus().getTimestamp()).text() + " ago";
     }
 
     private static String hint(ClusterState state, Service service, ServiceHealth health) {

@@ -11,20 +11,49 @@ import dev.muster.manager.state.ClusterState;
 public final class ExitTexts {
     private ExitTexts() {}
 
-    /** {@code exit code 1}, {@code killed: reached its limit of 512 MB}. */
+    /** {@code exit code 1}, {@code its health check fails: connection refused}. */
     public static String how(ClusterState state, Task task) {
+        return cause(state, task).text();
+    }
+
+    /** The same in a few words, for lists: {@code health check failed}. */
+    public static String brief(ClusterState state, Task task) {
+        return cause(state, task).brief();
+    }
+
+    static Cause cause(ClusterState state, Task task) {
         var status = task.getStatus();
         if (status.getContainer().getOomKilled()) {
             long limit =
                     state.revision(task).getTask().getResources().getLimits().getMemoryBytes();
-            return "killed: reached its limit of " + (limit > 0 ? Words.bytes(limit) : "memory");
+            return new Cause(
+                    limit > 0 ? Cause.Kind.MEMORY : Cause.Kind.ELSEWHERE,
+                    limit > 0
+                            ? "it was killed at its memory limit of " + Words.bytes(limit)
+                            : "it was killed because its node ran out of memory",
+                    "out of memory",
+                    "",
+                    status.getErr());
         }
         return switch (status.getState()) {
-            case TASK_COMPLETE -> "ended by itself, without an error";
-            case TASK_SHUTDOWN -> "stopped";
-            case TASK_ORPHANED -> "lost with its node";
-            default -> status.getErr().isEmpty() ? "failed" : Words.failure(status.getErr());
+            case TASK_COMPLETE -> plain(Cause.Kind.EXIT, "ended by itself, without an error");
+            case TASK_SHUTDOWN -> plain(Cause.Kind.ELSEWHERE, "stopped");
+            case TASK_ORPHANED -> plain(Cause.Kind.ELSEWHERE, "lost with its node");
+            default ->
+                status.getErr().isEmpty()
+                        ? plain(Cause.Kind.UNKNOWN, "no reason given")
+                        : ErrorTexts.of(status.getErr());
         };
+    }
+
+    private static Cause plain(Cause.Kind kind, String text) {
+        return new Cause(kind, text, text, "", "");
+    }
+
+    /** {@code failed twice with exit code 3}, {@code failed: image refused}. */
+    static String failed(String brief, long times) {
+        return "failed" + (times > 1 ? " " + Words.times(times) : "")
+                + (brief.startsWith("exit code") ? " with " : ": ") + brief;
     }
 
     /** Whether the task ended in a way that needs attention. Exit code 0 does, if the task was meant to run for ever. */

@@ -52,7 +52,7 @@ public final class NodeEvents {
         Mark mark = TaskGrid.dot(task).mark();
         String text = switch (state) {
             case TASK_RUNNING -> " runs";
-            case TASK_FAILED, TASK_REJECTED -> " failed: " + ExitTexts.how(all, task);
+            case TASK_FAILED, TASK_REJECTED -> " " + ExitTexts.failed(ExitTexts.brief(all, task), 1);
             case TASK_COMPLETE, TASK_SHUTDOWN, TASK_ORPHANED -> " " + ExitTexts.how(all, task);
             default -> "";
         };
@@ -93,7 +93,7 @@ public final class NodeEvents {
                                 same.getFirst().age(),
                                 same.getFirst().mark(),
                                 same.getFirst().text(),
-                                same.size() + " times since "
+                                Words.times(same.size()) + " since "
                                         + same.getLast().age().dateTime()))
                 .toList();
     }

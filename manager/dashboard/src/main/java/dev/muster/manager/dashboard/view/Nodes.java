@@ -67,13 +67,7 @@ final class Nodes {
 
     /** Why it is down, as a sentence; empty if it is not. */
     static String reason(Node node) {
-        String message = node.getStatus().getMessage();
-        if (!mark(node).isTrouble()) {
-            return "";
-        }
-        return message.isEmpty() || message.startsWith("heartbeat failure")
-                ? "It gives no sign of life: the host, its network or musterd is down."
-                : Words.sentence(message);
+        return mark(node).isTrouble() ? NodeTrouble.reason(node) : "";
     }
 
     static Age since(Node node, Instant now) {

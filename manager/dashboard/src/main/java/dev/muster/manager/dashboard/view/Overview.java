@@ -3,19 +3,20 @@ package dev.muster.manager.dashboard.view;
 import dev.muster.api.Node;
 import dev.muster.api.Reachability;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The overview page: whether everything is in the desired state and, if not, where the problems are. Pure.
  *
+ * @param moreProblems the number of services in trouble that are not listed
  * @param groups the keys by which nodes can be grouped
  * @param unknown query parameters that this page does not know
  * @param isEmpty whether there are no services yet
@@ -23,6 +24,7 @@ import java.util.Set;
 public record Overview(
         Summary summary,
         List<Problem> problems,
+        long moreProblems,
         List<Update> updates,
         Optional<TaskGrid> taskGrid,
         Optional<NodeColumns> nodeColumns,
@@ -38,6 +40,9 @@ public record Overview(
     private static final Set<String> KNOWN = Set.of("service", "group", "all");
     private static final int MAX_PROBLEMS = 50;
     private static final int MAX_UPDATES = 20;
+
+    /** Each line is a request to a node, and takes one of the browser's six connections until the node answers. */
+    private static final int MAX_LAST_LINES = 3;
 
     /** If more nodes than this are down, they are shown as one problem. */
     private static final int MAX_NODES_APART = 3;
@@ -65,10 +70,15 @@ public record Overview(
         String highlighted = query.text("service");
         Summary summary = ClusterHealth.of(model).summary();
         // A service that restarts over and over is down, although some of its tasks run at times.
-        boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD);
+        boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
+                || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);
+        long troubled = model.services().stream()
+                .filter(service -> service.mark().isTrouble())
+                .count();
         return new Overview(
                 bad ? new Summary(Mark.BAD, summary.sentence(), summary.more(), summary.title()) : summary,
-                problems.stream().limit(MAX_PROBLEMS).toList(),
+                problems,
+                Math.max(0, troubled - MAX_PROBLEMS),
                 updates(model),
                 small
                         ? Optional.of(TaskGrid.of(
@@ -76,7 +86,7 @@ public record Overview(
                         : Optional.empty(),
                 small ? Optional.empty() : Optional.of(NodeColumns.of(model, grouping, highlighted)),
                 small ? List.of() : Grouping.useful(state.nodes().values()),
-                running + " of " + desired + " run, " + ready + " of "
+                running + " of " + desired + " running, " + ready + " of "
                         + Words.count(state.nodes().size(), "node ready", "nodes ready"),
                 managers(state),
                 tolerance(state),
@@ -89,27 +99,48 @@ public record Overview(
         List<Problem> problems = new ArrayList<>(nodes(model));
         model.services().stream()
                 .filter(service -> service.mark().isTrouble())
+                .sorted(Comparator.comparing(ServiceHealth::since))
+                .limit(MAX_PROBLEMS)
                 .map(service -> service(model, service))
                 .forEach(problems::add);
         problems.sort(Comparator.comparing(problem -> problem.since().at()));
+        int lines = 0;
+        for (int i = 0; i < problems.size(); i++) {
+            if (!problems.get(i).task().isEmpty() && ++lines > MAX_LAST_LINES) {
+                problems.set(i, problems.get(i).withoutLine());
+            }
+        }
         return problems;
     }
 
     private static Problem service(PageModel model, ServiceHealth health) {
-        Service service = model.state().service(health.id()).orElseThrow();
-        boolean fails = service.hasPreviousSpec()
-                && model.state().tasksByService(health.id()).stream()
-                        .anyMatch(task -> ExitTexts.isFailure(model.state(), task)
-                                && task.getRevision() == service.getRevision());
+        ClusterState state = model.state();
+        Service service = state.service(health.id()).orElseThrow();
+        Optional<Task> failed = Diagnosis.failed(
+                state, service, health, ServiceHealth.failing(ServiceHealth.slots(state, service, model.now())));
+        Cause cause = failed.map(task -> ExitTexts.cause(state, task)).orElse(health.cause());
+        List<Fix> fixes = new ArrayList<>(Fix.of(health.name(), cause));
+        // A rollback that only changes the number of tasks mends no failure.
+        if (service.hasPreviousSpec()
+                && service.getPreviousRevision() != service.getRevision()
+                && failed.filter(task -> task.getRevision() == service.getRevision())
+                        .isPresent()) {
+            fixes.addFirst(Fix.rollBack(health.name()));
+        }
+        Optional<Task> logged = failed.filter(Diagnosis::hasRun);
+        logged.ifPresent(_ -> fixes.add(Fix.logs(health.name())));
+        boolean said = health.cause().text().equals(cause.text());
         return new Problem(
                 new Age(health.since(), model.now()),
                 health.mark(),
                 health.name(),
                 "/services/" + health.name(),
-                "has " + health.counts(),
-                health.reason(),
-                fails ? ServiceView.fields(service) : Map.of(),
-                fails ? ServiceView.previous(service) : "");
+                health.predicate(),
+                health.reason() + (said ? "" : " " + Words.sentence(cause.text())),
+                fixes,
+                logged.filter(_ -> cause.kind() == Cause.Kind.EXIT)
+                        .map(Task::getId)
+                        .orElse(""));
     }
 
     private static List<Problem> nodes(PageModel model) {
@@ -123,7 +154,7 @@ public record Overview(
         if (down.size() > MAX_NODES_APART) {
             problems.add(merged(model, down));
         } else {
-            down.forEach(node -> problems.add(down(node, now)));
+            down.forEach(node -> problems.add(NodeTrouble.of(state, node, now)));
         }
         for (Node node : Nodes.failing(state)) {
             problems.add(problem(
@@ -137,15 +168,8 @@ public record Overview(
         return problems;
     }
 
-    private static Problem down(Node node, Instant now) {
-        Age since = Nodes.since(node, now);
-        String message = node.getStatus().getMessage();
-        String reason = Words.sentence(message.isEmpty() ? "no sign of life since " + since.clock() : message);
-        return problem(since, Nodes.mark(node), node, "is " + Nodes.status(node), reason);
-    }
-
     private static Problem problem(Age since, Mark mark, Node node, String text, String reason) {
-        return new Problem(since, mark, Nodes.name(node), "/nodes/" + node.getId(), text, reason);
+        return new Problem(since, mark, Nodes.name(node), "/nodes/" + node.getId(), text, reason, List.of(), "");
     }
 
     private static Problem merged(PageModel model, List<Node> down) {
@@ -164,7 +188,9 @@ public record Overview(
                 "The first one since " + since.clock() + ". "
                         + SharedLabel.of(down, model.state().nodes().values())
                                 .map(SharedLabel::text)
-                                .orElse(""));
+                                .orElse(""),
+                List.of(),
+                "");
     }
 
     private static List<Update> updates(PageModel model) {

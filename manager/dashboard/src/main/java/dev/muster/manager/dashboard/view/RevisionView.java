@@ -25,6 +25,13 @@ public record RevisionView(
                 .toList();
     }
 
+    private static PlanView.Field shortened(PlanView.Field field) {
+        return new PlanView.Field(
+                field.name(),
+                Words.shortDuration(Words.shortDigests(field.before())),
+                Words.shortDuration(Words.shortDigests(field.after())));
+    }
+
     private static RevisionView of(PageModel model, Service service, ServiceVersion version) {
 
         return new RevisionView(
@@ -32,7 +39,10 @@ public record RevisionView(
                 version.getCurrent(),
                 model.age(version.getCreatedAt()),
                 version.getActor().getName(),
-                version.getChangesList().stream().map(PlanView::field).toList(),
+                version.getChangesList().stream()
+                        .map(PlanView::field)
+                        .map(RevisionView::shortened)
+                        .toList(),
                 FormFields.with(ServiceView.fields(service), "revision", Long.toString(version.getRevision())));
     }
 }

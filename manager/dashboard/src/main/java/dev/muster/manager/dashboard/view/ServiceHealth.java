@@ -4,10 +4,12 @@ import dev.muster.api.NodeProblems;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.control.service.Counts;
 import dev.muster.manager.dashboard.view.SlotHealth.Kind;
+import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ClusterState;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  * @param running for a job, also the tasks that have completed
  * @param since when the trouble began; when the service was created if there is none
  * @param reason a sentence; empty if there is no trouble
+ * @param cause the error behind the reason; {@link Cause#NONE} if there is none
  * @param status in a word or two: {@code healthy}, {@code starting}
  * @param validUntil when this changes by the passing of time alone
  */
@@ -36,13 +39,27 @@ public record ServiceHealth(
         Mark mark,
         Instant since,
         String reason,
+        Cause cause,
         boolean updating,
         String status,
         Instant validUntil) {
     /** How long tasks may be missing without a reason: they are created just after the service is changed. */
     private static final Duration CREATION = Duration.ofSeconds(10);
 
-    private record Trouble(Instant since, String reason) {}
+    private static final String FAILED = "failed";
+    private static final String FAILING = "failing";
+
+    private record Trouble(Instant since, String reason, Cause cause) {
+        Trouble(Instant since, String reason) {
+            this(since, reason, Cause.NONE);
+        }
+
+        /** @param subject what the cause is said of: {@code 2 tasks wait} */
+        static Trouble of(Instant since, String subject, Cause cause) {
+            String prefix = cause.kind() == Cause.Kind.DEPENDENCY ? "it " : subject.isEmpty() ? "" : subject + ": ";
+            return new Trouble(since, prefix + cause.text(), cause);
+        }
+    }
 
     public static ServiceHealth of(ClusterState state, Service service, Instant now) {
         List<SlotHealth> slots = slots(state, service, now);
@@ -68,7 +85,7 @@ public record ServiceHealth(
         String status;
         if (trouble.isPresent()) {
             mark = desired > 0 && running == of(slots, Kind.RESTARTING).count() ? Mark.BAD : Mark.WARN;
-            status = "in trouble";
+            status = troubleStatus(state, service, slots);
         } else if (updating || starting || missing) {
             mark = Mark.RUN;
             status = updating
@@ -95,9 +112,32 @@ public record ServiceHealth(
                 trouble.map(Trouble::since)
                         .orElse(Timestamps.instant(service.getMeta().getCreatedAt())),
                 trouble.map(one -> Words.sentence(one.reason())).orElse(""),
+                trouble.map(Trouble::cause).orElse(Cause.NONE),
                 updating,
                 status,
                 validUntil);
+    }
+
+    /** A job, or a service whose end others wait for, is meant to complete, so its running tasks say nothing. */
+    private static String troubleStatus(ClusterState state, Service service, List<SlotHealth> slots) {
+        return failing(slots)
+                .filter(_ -> Mode.of(service).job() || Dependencies.isToComplete(state, service))
+                .map(slot -> TaskStates.active(slot.task()) ? FAILING : FAILED)
+                .orElse("in trouble");
+    }
+
+    /** Whether it is meant to complete, and fails. */
+    boolean isFailedJob() {
+        return status.equals(FAILED) || status.equals(FAILING);
+    }
+
+    /** What follows its name in a sentence: {@code has 2 of 3 running}, {@code has failed}. */
+    String predicate() {
+        return switch (status) {
+            case FAILED -> "has failed";
+            case FAILING -> "keeps failing";
+            default -> "has " + counts();
+        };
     }
 
     /** Whether fewer tasks run than desired. */
@@ -128,12 +168,16 @@ public record ServiceHealth(
 
     private static Optional<Trouble> trouble(ClusterState state, Service service, List<SlotHealth> slots, Instant now) {
         if (!service.getEndpoint().getErr().isEmpty()) {
-            return Optional.of(new Trouble(
+            return Optional.of(Trouble.of(
                     Timestamps.instant(service.getMeta().getUpdatedAt()),
-                    service.getEndpoint().getErr()));
+                    "",
+                    ErrorTexts.of(service.getEndpoint().getErr())));
         }
         return failing(slots)
-                .map(slot -> new Trouble(slot.since(), slot.failure(now)))
+                .map(slot -> new Trouble(
+                        slot.since(),
+                        slot.failure(state, now),
+                        slot.last().map(task -> ExitTexts.cause(state, task)).orElse(Cause.NONE)))
                 .or(() -> waiting(of(slots, Kind.WAITING).toList()))
                 .or(() -> paused(state, service))
                 .or(() -> stalled(state, service, slots))
@@ -145,10 +189,10 @@ public record ServiceHealth(
     private static Optional<Trouble> waiting(List<SlotHealth> slots) {
         return slots.stream()
                 .min(Comparator.comparing(SlotHealth::since))
-                .map(slot -> new Trouble(
+                .map(slot -> Trouble.of(
                         slot.since(),
-                        Words.count(slots.size(), "task waits", "tasks wait") + ": "
-                                + Words.obstacle(slot.task().getStatus().getErr())));
+                        Words.count(slots.size(), "task waits", "tasks wait"),
+                        ErrorTexts.of(slot.task().getStatus().getErr())));
     }
 
     private static Optional<Trouble> paused(ClusterState state, Service service) {
@@ -167,9 +211,10 @@ public record ServiceHealth(
                 .flatMap(slot -> SlotTasks.around(state, service, slot.task()).living().stream())
                 .filter(SlotTasks::isPlaceless)
                 .findFirst()
-                .map(next -> new Trouble(
+                .map(next -> Trouble.of(
                         Timestamps.instant(next.getMeta().getCreatedAt()),
-                        "a new task waits: " + Words.obstacle(next.getStatus().getErr())));
+                        "a new task waits",
+                        ErrorTexts.of(next.getStatus().getErr())));
     }
 
     /** A task of an earlier revision runs on because those that are to replace it fail, which the update allows. */
@@ -179,9 +224,10 @@ public record ServiceHealth(
                 .flatMap(slot -> SlotTasks.around(state, service, slot.task()).tasks().stream())
                 .filter(next -> next.getRevision() == service.getRevision() && ExitTexts.isFailure(state, next))
                 .findFirst()
-                .map(next -> new Trouble(
+                .map(next -> Trouble.of(
                         Timestamps.instant(service.getUpdateStatus().getStartedAt()),
-                        "a new task fails: " + Words.failure(next.getStatus().getErr())));
+                        "a new task fails",
+                        ExitTexts.cause(state, next)));
     }
 
     /** A warning from a running task, for example that its log server is unreachable. */
@@ -190,7 +236,8 @@ public record ServiceHealth(
                 .map(slot -> slot.task().getStatus())
                 .filter(status -> !status.getErr().isEmpty())
                 .findFirst()
-                .map(status -> new Trouble(Timestamps.instant(status.getTimestamp()), status.getErr()));
+                .map(status ->
+                        Trouble.of(Timestamps.instant(status.getTimestamp()), "", ErrorTexts.of(status.getErr())));
     }
 
     /** A task runs, but its node says that something it needs does not work, such as a network. */

@@ -12,7 +12,7 @@ final class ServiceSummaries {
 
     /** @param risk the effect of one more failure on the service's update; empty if there is none */
     static Summary of(ServiceHealth health, String risk) {
-        String runs = health.name() + " has " + health.counts();
+        String runs = health.name() + " " + health.predicate();
         String is = health.name() + " is " + health.status() + ".";
         return switch (health.mark()) {
             case BAD, WARN -> trouble(health, runs, risk);
@@ -50,7 +50,9 @@ final class ServiceSummaries {
     }
 
     private static Summary trouble(ServiceHealth health, String runs, String risk) {
-        boolean fits = !health.reason().isEmpty() && health.reason().length() <= MAX_LENGTH;
+        boolean fits = !health.isFailedJob()
+                && !health.reason().isEmpty()
+                && health.reason().length() <= MAX_LENGTH;
         return new Summary(
                 health.mark(),
                 fits ? health.reason() : runs + ".",

@@ -129,9 +129,9 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     }
 
     /** Why a failing or restarting slot has no task that lasts. */
-    String failure(Instant now) {
+    String failure(ClusterState state, Instant now) {
         String slot = task.getSlot() == 0 ? "A task" : "Slot " + task.getSlot();
-        String often = times() > 1 ? ", " + times() + " times since " + new Age(since(), now).minute() : "";
+        String often = times() > 1 ? ", " + Words.times(times()) + " since " + new Age(since(), now).minute() : "";
         if (last.isEmpty()) {
             return slot + " ends" + often;
         }
@@ -141,6 +141,11 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
                     Math.max(1, RestartRule.lifetime(last.get()).plusMillis(500).toSeconds());
             return slot + " ends by itself after " + Words.duration(Duration.ofSeconds(seconds)) + often;
         }
-        return slot + " fails: " + Words.failure(status.getErr().isEmpty() ? status.getMessage() : status.getErr());
+        Cause cause = ExitTexts.cause(state, last.get());
+        return switch (cause.kind()) {
+            case EXIT -> slot + " fails with " + cause.text() + often;
+            case UNKNOWN -> slot + " fails: " + cause.text();
+            default -> cause.text();
+        };
     }
 }

@@ -62,7 +62,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                         .limit(MAX_FORMER)
                         .map(task -> new Former(
                                 model.age(task.getStatus().getTimestamp()),
-                                ExitTexts.how(state, task),
+                                ExitTexts.brief(state, task),
                                 where(state, task)))
                         .toList(),
                 summary(state, former));
@@ -85,7 +85,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 dot.word()
                         + again(task, model.now())
                         + (dot.mark() == Mark.WARN && !status.getErr().isEmpty()
-                                ? ": " + Words.obstacle(status.getErr())
+                                ? ": " + ErrorTexts.of(status.getErr()).brief()
                                 : ""),
                 Images.version(image),
                 Images.name(image),

@@ -20,7 +20,7 @@ public record TaskEnd(LogPlace place, String text, Mark mark) {
         if (!TaskStates.terminal(state)) {
             return Optional.empty();
         }
-        String how = ExitTexts.how(cluster, task);
+        String how = ExitTexts.brief(cluster, task);
         return Optional.of(new TaskEnd(
                 LogPlace.newBuilder()
                         .setTime(task.getStatus().getTimestamp())

@@ -42,7 +42,7 @@ public record Timeline(List<Event> events) {
      * A single event, before equal events are merged.
      *
      * @param who the slot; empty for the service
-     * @param what the verb in the singular, and {@code several} in the plural: {@code runs}, {@code run}
+     * @param what the verb in the singular, and {@code several} in the plural: {@code runs}, {@code run}; for a failure, its cause
      * @param times how often it happened, if more than one occurrence is known
      */
     private record Occurrence(
@@ -99,14 +99,7 @@ public record Timeline(List<Event> events) {
                 Images.version(state.revision(task).getTask().getContainer().getImage());
         if (task.getStatus().getState() != TaskState.TASK_COMPLETE && ExitTexts.isFailure(state, task)) {
             return new Occurrence(
-                    at,
-                    Mark.BAD,
-                    who,
-                    "failed: " + ExitTexts.how(state, task),
-                    "",
-                    where,
-                    false,
-                    Math.max(1, failures));
+                    at, Mark.BAD, who, ExitTexts.brief(state, task), "", where, false, Math.max(1, failures));
         }
         if (TaskStates.active(task)) {
             boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING;
@@ -188,11 +181,11 @@ public record Timeline(List<Event> events) {
         Age at = new Age(newest.at(), now);
         if (newest.mark() == Mark.BAD) {
             long times = Math.max(alike.size(), newest.times());
-            String how = newest.what();
+
             return new Event(
                     at,
                     Mark.BAD,
-                    newest.who() + " " + (times == 1 ? how : how.replaceFirst("failed", "failed " + times + " times")),
+                    newest.who() + " " + ExitTexts.failed(newest.what(), times),
                     alike.size() == 1
                             ? newest.more()
                             : newest.more() + ", also at "

@@ -40,6 +40,7 @@ public record UpdateView(
     private static final int MAX_SLOTS = 60;
     private static final String ONE_MORE = " if one more slot fails.";
     private static final Pattern TASK = Pattern.compile("task ([0-9a-z]{25})");
+    private static final Pattern FAILURE = Pattern.compile("due to failure or early termination of (task \\w+)");
     private static final UpdateConfig DEFAULT =
             UpdateConfig.newBuilder().setParallelism(1).build();
 
@@ -86,7 +87,7 @@ public record UpdateView(
 
     /** Replaces the task ids in a message with slots, which users recognize. */
     static String message(ClusterState state, String message) {
-        return TASK.matcher(message)
+        return TASK.matcher(FAILURE.matcher(message).replaceFirst("because $1 failed"))
                 .replaceAll(found -> state.task(found.group(1))
                         .filter(task -> task.getSlot() > 0)
                         .map(task -> "slot " + task.getSlot())

@@ -10,23 +10,24 @@ import java.util.stream.Collectors;
 
 /** Small functions that format English text. */
 final class Words {
-    private static final Pattern EXIT = Pattern.compile("^task: non-zero exit \\((\\d+)\\)");
-
-    /** Swarm's prefix before the reason why a task finds no node. */
-    private static final Pattern NO_NODE = Pattern.compile("^no suitable node \\([^)]*\\): ");
-
+    private static final Pattern DIGEST = Pattern.compile("(sha256:\\p{XDigit}{12})\\p{XDigit}{52}");
     private static final long MEGABYTE = 1024 * 1024;
 
     private Words() {}
 
-    /** Why a task waits. */
-    static String obstacle(String error) {
-        return NO_NODE.matcher(error).replaceFirst("");
+    /** Cuts each digest to the twelve digits that lists of images show. */
+    static String shortDigests(String text) {
+        return DIGEST.matcher(text).replaceAll("$1");
     }
 
-    /** The error message of a task, without swarm's prefix. */
-    static String failure(String error) {
-        return EXIT.matcher(error).replaceFirst("exit code $1");
+    /** {@code 2160h} for {@code 2160h0m0s}. Any other text stays as it is. */
+    static String shortDuration(String text) {
+        return text.matches("(\\d+h)?\\d+m0s") ? text.replaceFirst("((?<=h)0m)?0s$", "") : text;
+    }
+
+    /** {@code twice}, {@code 3 times}. */
+    static String times(long number) {
+        return number == 2 ? "twice" : number + " times";
     }
 
     /** {@code 1 node}, {@code 2 nodes}. */
@@ -49,12 +50,13 @@ final class Words {
 
     /** {@code 10 s}, {@code 5 min}: one unit. */
     static String duration(Duration time) {
+        if (time.toHours() >= 2 && time.equals(Duration.ofHours(time.toHours()))) {
+            return time.toDays() >= 2 && time.toHoursPart() == 0 ? time.toDays() + " days" : time.toHours() + " h";
+        }
         if (time.toSeconds() < 60) {
             return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
         }
-        return time.toSeconds() % 60 == 0 && time.toMinutes() < 120
-                ? time.toMinutes() + " min"
-                : time.toSeconds() + " s";
+        return time.toSeconds() % 60 == 0 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
     /** With a capital first letter. */

@@ -27,7 +27,7 @@ class ServiceSummariesTest {
             String sentence,
             String more) {
         var health = new ServiceHealth(
-                "id", "web", running, desired, mark, Instant.EPOCH, reason, false, status, Instant.MAX);
+                "id", "web", running, desired, mark, Instant.EPOCH, reason, Cause.NONE, false, status, Instant.MAX);
         Summary summary = ServiceSummaries.of(health, risk);
         assertThat(summary.sentence()).isEqualTo(sentence);
         assertThat(summary.more()).isEqualTo(more);

@@ -1,0 +1,158 @@
+package dev.muster.manager.dashboard.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.Dependency;
+import dev.muster.api.NodeState;
+import dev.muster.api.RestartPolicy;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.simulation.ToyAgents.Behaviour;
+import dev.muster.manager.usage.UsageView;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Problems have sentences and buttons, in states that the real loops produce. */
+class ProblemsTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private final Simulation cluster = new Simulation(1);
+
+    @BeforeEach
+    void nodes() {
+        cluster.nodes(3);
+        cluster.agents().image("crash", new Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
+    }
+
+    private PageModel model() {
+        return PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now());
+    }
+
+    private Overview overview() {
+        return Overview.of(model(), new Query(new TreeMap<>()));
+    }
+
+    private Problem problem(String name) {
+        return overview().problems().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private ServiceView page(String name) {
+        return ServiceView.of(model(), name, _ -> Map.of()).orElseThrow();
+    }
+
+    private void failedWith(String service, String error) {
+        cluster.tasks(service).stream()
+                .filter(TaskStates::ended)
+                .forEach(task -> cluster.replace(task.toBuilder()
+                        .setStatus(task.getStatus().toBuilder().setErr(error))
+                        .build()));
+    }
+
+    @Test
+    void aRefusedImageIsExplainedOnceAndOffersALogin() {
+        String error = "image r.example:5000/web:1 from registry r.example:5000: access denied (status 401)";
+        cluster.agents().image("private", new Behaviour.IsRejected());
+        cluster.create(Specs.image(Specs.service("web"), "private"));
+        cluster.run(MINUTE);
+        failedWith("web", error);
+
+        assertThat(problem("web").fixes())
+                .extracting(Fix::address)
+                .containsExactly("/registries?registry=r.example%3A5000", "/services/web/change#image");
+        assertThat(problem("web").task()).isEmpty();
+        ServiceView web = page("web");
+        assertThat(web.why().orElseThrow().original()).isEqualTo(error);
+        assertThat(web.summary().toString() + web.why().orElseThrow().what() + web.slots() + web.timeline())
+                .containsOnlyOnce("refuses the image")
+                .doesNotContain("access denied");
+    }
+
+    @Test
+    void anUpdateThatFailsOffersARollbackAndShowsTheLastLine() {
+        cluster.create(Specs.service("web"));
+        cluster.run(MINUTE);
+        cluster.update("web", spec -> Specs.image(spec, "crash"));
+        cluster.run(MINUTE);
+        failedWith("web", "task: non-zero exit (3)");
+
+        assertThat(problem("web").reason()).startsWith("Slot 1 fails with exit code 3");
+        assertThat(problem("web").fixes()).extracting(Fix::label).containsExactly("Roll back…", "Logs");
+        assertThat(problem("web").task())
+                .isEqualTo(page("web").why().orElseThrow().task())
+                .isNotEmpty();
+        assertThat(page("web").update().orElseThrow().message())
+                .matches("Update paused because (slot 1|a task) failed\\.");
+    }
+
+    @Test
+    void ofManyFailuresFiftyAreListedAndThreeLoadALine() {
+        for (int i = 0; i < 52; i++) {
+            var spec = Specs.image(Specs.service("web" + i), "crash");
+            spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+            cluster.create(spec);
+        }
+        cluster.run(Duration.ofSeconds(10));
+        for (int i = 0; i < 52; i++) {
+            failedWith("web" + i, "task: non-zero exit (1)");
+        }
+        assertThat(overview().problems())
+                .hasSize(50)
+                .filteredOn(one -> !one.task().isEmpty())
+                .hasSize(3);
+        assertThat(overview().moreProblems()).isEqualTo(2);
+    }
+
+    @Test
+    void aFailedJobSaysSoAndSoDoesTheServiceThatWaitsForIt() {
+        var job = Specs.image(Specs.service("migrate"), "crash");
+        job.getReplicatedJobBuilder().setMaxConcurrent(1).setTotalCompletions(1);
+        job.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        cluster.create(job);
+        cluster.run(MINUTE);
+        assertThat(overview().summary().sentence()).isEqualTo("migrate has failed.");
+        assertThat(page("migrate").summary().sentence()).isEqualTo("migrate has failed.");
+
+        cluster.create(Specs.service("web")
+                .addDependencies(
+                        Dependency.newBuilder().setService("migrate").setCondition(Dependency.Condition.COMPLETED)));
+        cluster.run(MINUTE);
+        assertThat(problem("migrate").text()).isEqualTo("has failed");
+        assertThat(problem("web").reason()).isEqualTo("It waits for migrate, which has failed.");
+        assertThat(problem("web").fixes()).extracting(Fix::address).containsExactly("/services/migrate");
+    }
+
+    @Test
+    void aMissingLabelIsOfferedToTheNodesThatAreReady() {
+        cluster.nodeState("node3", NodeState.NODE_DOWN);
+        cluster.create(Specs.constrained(Specs.service("db"), "node.labels.disk == ssd"));
+        cluster.run(MINUTE);
+        assertThat(problem("db").fixes().getFirst().label()).isEqualTo("Label a node…");
+        MissingLabel missing = page("db").why().orElseThrow().label().orElseThrow();
+        assertThat(missing.label()).isEqualTo("disk=ssd");
+        assertThat(missing.nodes()).extracting(MissingLabel.Candidate::name).containsExactly("node1", "node2");
+    }
+
+    @Test
+    void aDeadNodeSaysWhetherItsTasksHaveMoved() {
+        cluster.create(Specs.replicated("web", 3));
+        cluster.create(Specs.constrained(Specs.service("db"), "node.id==node2"));
+        cluster.run(MINUTE);
+        cluster.nodeState("node2", NodeState.NODE_DOWN);
+        cluster.run(MINUTE);
+        assertThat(problem("node2").reason())
+                .startsWith("No heartbeat since ")
+                .endsWith(". 1 of its tasks does not run on another node.");
+        assertThat(problem("node2").fixes()).extracting(Fix::label).containsExactly("Drain…", "Remove…");
+
+        cluster.remove("db");
+        cluster.run(MINUTE);
+        assertThat(problem("node2").reason()).endsWith(". Its tasks run on other nodes.");
+    }
+}
