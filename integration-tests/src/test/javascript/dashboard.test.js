@@ -96,7 +96,7 @@ test("a stack file is deployed after a look at what it changes", async () => {
   await page.getByText("command: sleep 1h").waitFor();
 });
 
-test("a variable that had a value is asked for again, and a preview that is out of date is renewed", async () => {
+test("a variable keeps its value, and a preview that is out of date is renewed", async () => {
   const deploy = page.getByRole("button", { name: "Deploy", exact: true });
   const file = page.getByLabel("File", { exact: true });
   const password = page.getByLabel("PASSWORD", { exact: true });
@@ -106,10 +106,9 @@ test("a variable that had a value is asked for again, and a preview that is out 
   await deploy.click();
   await page.getByRole("link", { name: "Change and deploy…" }).click();
   await page.getByRole("button", { name: "Show what it changes" }).click();
-  await page.getByRole("heading", { name: "PASSWORD needs a value." }).waitFor();
-  assert.equal(await deploy.count(), 0);
+  await page.getByRole("heading", { name: "This changes nothing." }).waitFor();
   await password.fill("second");
-  await deploy.waitFor();
+  await page.getByRole("heading", { name: "This changes 1 object" }).waitFor();
 
   const colleague = await context.newPage();
   await colleague.goto(`${site}/services/shop_cart`);

@@ -15,41 +15,50 @@
     / deploy
   `,
   content = @`
-    <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()}">
+    <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()} ${view.version()}" data-stack="${view.stack()}"
+          data-version="${view.version()}">
       <p class="error" role="alert" hidden></p>
       <div id="plan" aria-live="polite"></div>
       <section class="section">
         <header>
           <h2>Stack file</h2>
-          <p>${view.note().isEmpty() ? "Files that it names are read by muster stack deploy only." : view.note()}</p>
+          <p>${view.note().isEmpty() ? "Paste it, or choose it." : view.note()}</p>
         </header>
         <div class="split">
           <div class="stack">
+            <div id="outdated" hidden>
+              <div class="diagnosis">
+                <i class="mark warn"></i>
+                <p>
+                  <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may
+                  undo that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
+                </p>
+              </div>
+            </div>
+            <div id="draft" hidden>
+              <div class="actions">
+                <span><b>This is a draft.</b> <span class="muted" data-note></span></span>
+                <button type="button" data-discard>Discard the draft</button>
+              </div>
+            </div>
             @if(!view.missing().isEmpty())
               <div class="diagnosis">
                 <i class="mark warn"></i>
                 <p><b>${view.missing()}</b></p>
               </div>
             @endif
-            @for(int i = 0; i < view.files().size(); i++)
-              !{var number = i == 0 ? "" : Integer.toString(i + 1);}
-              !{var file = view.files().get(i);}
-              @if(view.files().size() > 1)
-                <h3>${file.getName()}</h3>
-              @endif
-              <div class="editor">
-                <input type="hidden" name="name${number}" value="${file.getName()}">
-                <ol aria-hidden="true"></ol>
-                <textarea name="file${number}" data-name="${file.getName()}"
-                          aria-label="${i == 0 ? "File" : file.getName()}" rows="20" spellcheck="false" required
-                          placeholder="services:">
-${file.getText()}</textarea>
-              </div>
+            @for(var file : view.files())
+              <input type="hidden" data-deployed="${file.getName()}" value="${file.getText()}">
             @endfor
+            <input type="hidden" name="names">
+            <div id="files" class="stack"></div>
+            <div class="actions">
+              <button type="button" class="plain" data-add-file>Add a file that overrides this</button>
+            </div>
           </div>
           <div class="form">
             <label>Name of the stack <input name="stack" value="${view.stack()}" required></label>
-            <div id="variables" class="form"></div>
+            <div id="inputs" class="form"></div>
             <label class="check">
               <input type="checkbox" name="prune" value="1"> Remove what the stack has and the file does not name,
               except volumes
@@ -61,6 +70,14 @@ ${file.getText()}</textarea>
               @endif
             </div>
           </div>
+        </div>
+      </section>
+      <section class="section">
+        @template.heading(title = "Command", note = "beside the files, with the variables set")
+        <div>
+          @template.command(
+            text = "muster stack deploy",
+            pattern = "muster stack deploy {names?-c $} --resolve-image changed {prune?--prune} {stack}")
         </div>
       </section>
     </form>

@@ -1,6 +1,8 @@
 @import dev.muster.manager.dashboard.view.PlanView
 @param PlanView plan
-<section class="section" data-mark="${plan.mark().css()}" data-summary="${plan.sentence()}">
+!{var empty = plan.previewed().isEmpty() && plan.changes().isEmpty() && plan.notes().isEmpty()
+  && plan.lost().isEmpty();}
+<section class="${empty ? "sr-only" : "section"}" data-mark="${plan.mark().css()}" data-summary="${plan.sentence()}">
   @template.heading(title = "Changes")
   <div class="stack">
     <p class="sr-only">${plan.sentence()}</p>
@@ -8,8 +10,8 @@
       <div class="diagnosis" data-lost="${variable.name()}">
         <i class="mark warn"></i>
         <p>
-          <b>${variable.name()} ${variable.certain() ? "had" : "may have had"} a value in the last deploy.</b> Values
-          are not kept: enter it again below.<br>
+          <b>${variable.name()} ${variable.certain() ? "had" : "may have had"} a value in the last deploy.</b> It
+          was not kept: enter it again below.<br>
           <label class="check">
             <input type="checkbox" name="unset.${variable.name()}" value="1" checked="${variable.accepted()}"> Deploy
             without a value for ${variable.name()}
@@ -50,7 +52,17 @@
                 <td class="wide">${change.does()}</td>
               @else
                 <td class="wide">
-                  @template.differences(fields = change.fields())
+                  @if(change.created())
+                    ${change.does()}
+                    <dl class="diff">
+                      @for(var field : change.fields())
+                        <dt>${field.name()}</dt>
+                        <dd><ins>${field.after()}</ins></dd>
+                      @endfor
+                    </dl>
+                  @else
+                    @template.differences(fields = change.fields())
+                  @endif
                 </td>
               @endif
             </tr>

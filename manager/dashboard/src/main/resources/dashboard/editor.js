@@ -1,13 +1,26 @@
-// The editor for stack files: numbers the lines, has a field for each variable, and previews the changes after a pause
-// in typing.
+// The editor for stack files: numbers the lines, keeps a draft, and previews the changes after a pause in typing. Each
+// preview brings the fields for the files and variables that the stack files name.
 // @ts-check
+import { discardDraft, draftOf, inputsOf, saveDraft, survivesReload } from './draft.js';
 import { escaped, sessionHeader } from './session.js';
+import { MAX_BYTES, base64, stackText } from './uploads.js';
 
+/** @type {{ morph(old: Element, html: string, options: object): void }} */
+const morpher = /** @type {any} */ (globalThis).Idiomorph;
 const PAUSE_MS = 500;
-const VARIABLE = /\$\{?([_a-zA-Z][_a-zA-Z0-9]*)/g;
+/** The names of the fields whose values are in the draft's memory. */
+const REMEMBERED = /^(variable|unset)\./;
 
 /** @type {number | undefined} */
 let later;
+/** Counts the edits and previews, so that a late answer does not replace a newer one. */
+let latest = 0;
+
+const editor = () => /** @type {HTMLFormElement | null} */ (document.querySelector('form#deploy'));
+/** The stack whose page this is; empty on the page for a new one. */
+const stack = () => editor()?.dataset.stack || '';
+/** @param {string} name */
+const field = name => /** @type {HTMLInputElement} */ (editor()?.elements.namedItem(name));
 
 /** @returns {HTMLTextAreaElement[]} */
 function files() {
@@ -49,31 +62,6 @@ function number() {
   }
 }
 
-/** Gives each variable that the files name a field, and keeps what was typed there. */
-function variables() {
-  const place = document.getElementById('variables');
-  if (!place) return;
-  const lines = files().flatMap(area => area.value.split('\n')).filter(line => !line.trimStart().startsWith('#'));
-  const names = new Set(lines.flatMap(line => [...line.replaceAll('$$', '').matchAll(VARIABLE)].map(found => found[1])));
-  // A file can also take a variable by its name alone.
-  for (const lost of document.querySelectorAll('#plan [data-lost]')) names.add(lost.getAttribute('data-lost') || '');
-  for (const label of [...place.children]) {
-    if (label instanceof HTMLElement && !names.delete(label.dataset.variable || '') && !label.querySelector('input')?.value && !label.contains(document.activeElement)) label.remove();
-  }
-  for (const name of names) {
-    const label = document.createElement('label');
-    label.dataset.variable = name;
-    label.textContent = `${name} `;
-    const input = document.createElement('input');
-    input.name = `variable.${name}`;
-    input.type = 'password';
-    input.autocomplete = 'new-password';
-    input.placeholder = 'not set';
-    label.append(input);
-    place.append(label);
-  }
-}
-
 /** The sentence on top says what the deploy would do. */
 function updateSummary() {
   const plan = document.querySelector('#plan [data-summary]');
@@ -84,55 +72,236 @@ function updateSummary() {
   mark.className = `mark ${plan.dataset.mark}`;
 }
 
-/** Shows what the stack file would change. */
-async function preview() {
-  const form = document.getElementById('deploy');
-  const plan = document.getElementById('plan');
-  if (!(form instanceof HTMLFormElement) || !plan || !form.reportValidity()) return;
-  const answer = await fetch('/do/preview', {
-    method: 'POST',
-    headers: sessionHeader(),
-    body: JSON.stringify(Object.fromEntries(new FormData(form))),
-  });
-  const text = await answer.text();
-  plan.innerHTML = answer.ok ? text : `<p class="error">${escaped(JSON.parse(text).message)}</p>`;
+/** @param {string} message empty to hide the last one */
+function showError(message) {
+  const place = editor()?.querySelector(':scope > .error');
+  if (!place) return;
+  place.textContent = message;
+  place.toggleAttribute('hidden', !message);
+  if (message) place.scrollIntoView({ block: 'nearest' });
 }
 
-const observer = new MutationObserver(() => { updateSummary(); number(); variables(); });
+const texts = () => files().map(area => ({ name: area.dataset.name || '', text: area.value }));
+
+function deployedTexts() {
+  return [...document.querySelectorAll('[data-deployed]')].map(file => ({
+    name: file.getAttribute('data-deployed') || '',
+    text: (file.getAttribute('value') || '').replace(/\r\n?/g, '\n'),
+  }));
+}
+
+/**
+ * Gives each stack file an editor.
+ * @param {import('./draft.js').StackFile[]} all
+ */
+function showFiles(all) {
+  document.getElementById('files')?.replaceChildren(...all.map(({ name, text }, i) => {
+    const file = document.createElement('div');
+    const suffix = i ? i + 1 : '';
+    file.className = 'stack';
+    file.innerHTML = `<div class="actions stack-file"><h3>${escaped(name)}</h3>
+      <label class="btn">Choose a file…<input type="file" class="sr-only" data-choose="${i}"></label>
+      ${all.length > 1 ? `<button type="button" class="plain" data-remove-file="${i}">Remove</button>` : ''}</div>
+      <div class="editor"><input type="hidden" name="name${suffix}"><ol aria-hidden="true"></ol>
+      <textarea name="file${suffix}" spellcheck="false" required placeholder="services:"></textarea></div>`;
+    file.querySelector('[type=hidden]')?.setAttribute('value', name);
+    const area = /** @type {HTMLTextAreaElement} */ (file.querySelector('textarea'));
+    area.dataset.name = name;
+    area.ariaLabel = i ? name : 'File';
+    area.value = text;
+    return file;
+  }));
+  field('names').value = all.map(file => file.name).join('\n');
+  number();
+}
+
+/** Puts what the user has entered into the fields that a preview has brought. */
+function fillInputs() {
+  const { fields, uploads } = inputsOf(stack());
+  for (const input of document.getElementById('inputs')?.querySelectorAll('input') || []) {
+    if (input.type === 'file') {
+      const chosen = new DataTransfer();
+      const upload = uploads.get(input.dataset.upload || '');
+      if (upload) chosen.items.add(upload.file);
+      input.files = chosen.files;
+    } else if (input.type === 'checkbox') {
+      input.checked = fields.has(input.name);
+    } else if (input.value !== (fields.get(input.name) || '')) {
+      input.value = fields.get(input.name) || '';
+    }
+  }
+}
+
+function hasInputs() {
+  const { fields, uploads } = inputsOf(stack());
+  return fields.size + uploads.size > 0;
+}
+
+function showDraftNotice() {
+  const draft = draftOf(stack());
+  document.getElementById('draft')?.toggleAttribute('hidden', !draft);
+  document.getElementById('outdated')?.toggleAttribute('hidden', !draft || draft.version === editor()?.dataset.version);
+  const note = document.querySelector('#draft [data-note]');
+  if (!draft || !note) return;
+  if (draft.hadInputs && !hasInputs()) note.textContent = 'The reload has dropped its new values and files: enter them again.';
+  else if (!survivesReload(stack())) note.textContent = 'The browser cannot store it, so a reload drops it.';
+  else note.textContent = hasInputs() ? 'A reload keeps its text, but not new values and files.' : 'It stays in this tab.';
+}
+
+/** Fills the form with the draft, or else with the last deploy. */
+function load() {
+  const draft = draftOf(stack());
+  showFiles(draft?.files || deployedTexts());
+  field('stack').value = draft ? draft.name : stack();
+  field('prune').checked = !!draft?.prune;
+  fillInputs();
+  showDraftNotice();
+  preview();
+}
+
+/** After each edit. */
+function edited() {
+  const [name, prune, all] = [field('stack').value, field('prune').checked, texts()];
+  const version = draftOf(stack())?.version ?? editor()?.dataset.version ?? '';
+  if (name !== stack() || prune || hasInputs() || JSON.stringify(all) !== JSON.stringify(deployedTexts())) {
+    saveDraft(stack(), { version, name, prune, files: all, hadInputs: hasInputs() });
+  } else {
+    discardDraft(stack());
+  }
+  showDraftNotice();
+  showError('');
+  outdatePreview();
+  later = setTimeout(preview, PAUSE_MS);
+}
+
+/** The preview no longer matches what would be deployed. */
+function outdatePreview() {
+  editor()?.querySelector('[name=previewed]')?.setAttribute('disabled', '');
+  clearTimeout(later);
+  return ++latest;
+}
+
+/** Shows what the stack files would change, and the fields for what they name. */
+async function preview() {
+  const request = outdatePreview();
+  const form = editor();
+  const [plan, inputs] = [document.getElementById('plan'), document.getElementById('inputs')];
+  if (!form || !plan || !inputs || form.querySelector('[data-preview]:disabled')) return;
+  let html = '';
+  try {
+    if (files().every(area => area.value)) {
+      const body = JSON.stringify(Object.fromEntries(new FormData(form)));
+      const answer = await fetch('/do/preview', { method: 'POST', headers: sessionHeader(), body });
+      html = answer.ok ? await answer.text() : `<p class="error">${escaped((await answer.json()).message)}</p>`;
+    }
+  } catch {
+    html = '<p class="error">No answer came. Press “Show what it changes” to try again.</p>';
+  }
+  if (request !== latest || form !== editor()) return;
+  plan.innerHTML = html;
+  const fresh = plan.querySelector('[data-inputs]');
+  fresh?.remove();
+  if (fresh || !html) morpher.morph(inputs, fresh?.innerHTML || '', { morphStyle: 'innerHTML', ignoreActiveValue: true });
+  fillInputs();
+  updateSummary();
+  number();
+}
+
+/**
+ * @param {number} index of the stack file that it replaces
+ * @param {File} file
+ */
+async function chooseStackFile(index, file) {
+  if (file.size > MAX_BYTES) return showError(`${file.name} has more than 5 MB.`);
+  const text = await stackText(file).catch(() => undefined);
+  if (text === undefined) return showError(`${file.name} is not in UTF-8, UTF-16 or UTF-32. Save it as UTF-8.`);
+  showFiles(texts().map((old, i) => (i === index ? { name: file.name, text } : old)));
+  edited();
+}
+
+/**
+ * @param {string} path as the stack files name it
+ * @param {File | undefined} file none to go back to the kept content
+ */
+async function upload(path, file) {
+  const { uploads } = inputsOf(stack());
+  let bytes = file?.size || 0;
+  for (const [other, chosen] of uploads) {
+    if (other === path || !document.querySelector(`[data-upload="${CSS.escape(other)}"]`)) uploads.delete(other);
+    else bytes += chosen.file.size;
+  }
+  outdatePreview();
+  let error = bytes > MAX_BYTES ? `${file?.name} was not taken: the files would have more than 5 MB together.` : '';
+  try {
+    if (file && !error) uploads.set(path, { file, base64: await base64(file) });
+  } catch {
+    error = `${file?.name} cannot be read.`;
+  }
+  fillInputs();
+  edited();
+  showError(error);
+}
 
 document.addEventListener('shown', () => {
-  const plan = document.getElementById('plan');
-  if (!plan) return;
-  observer.observe(plan, { childList: true });
-  if (!document.querySelector('#deploy .editor li')) { variables(); number(); }
+  if (!editor()) return;
+  // The page renews the form when it shows another stack, or another deploy of this one.
+  if (!files().length) load();
   updateSummary();
 });
 
+// Values are sent from the draft's memory, because their fields come and go with the previews.
+document.addEventListener('formdata', event => {
+  if (event.target !== editor()) return;
+  const sent = /** @type {FormDataEvent} */ (event).formData;
+  const { fields, uploads } = inputsOf(stack());
+  for (const name of [...sent.keys()].filter(name => REMEMBERED.test(name))) sent.delete(name);
+  for (const [name, value] of fields) sent.set(name, value);
+  for (const [path, chosen] of uploads) sent.set(`upload.${path}`, chosen.base64);
+});
+
 document.addEventListener('input', event => {
-  const form = /** @type {Element} */ (event.target).closest('#deploy');
-  if (!(form instanceof HTMLFormElement)) return;
-  if (event.target instanceof HTMLTextAreaElement) { variables(); number(); }
-  form.querySelector(':scope > .error')?.setAttribute('hidden', '');
-  // The preview no longer matches what would be deployed.
-  form.querySelector('[name=previewed]')?.setAttribute('disabled', '');
-  clearTimeout(later);
-  later = setTimeout(() => {
-    const button = form.querySelector('[data-preview]');
-    if (form.checkValidity() && button instanceof HTMLButtonElement && !button.disabled) button.click();
-  }, PAUSE_MS);
+  const input = /** @type {HTMLInputElement} */ (event.target);
+  if (!input.closest('#deploy')) return;
+  if (input.type === 'file') {
+    const file = input.files?.[0];
+    if (input.dataset.upload) upload(input.dataset.upload, file);
+    else if (file) chooseStackFile(Number(input.dataset.choose), file);
+    return;
+  }
+  if (REMEMBERED.test(input.name)) {
+    const { fields } = inputsOf(stack());
+    if (input.type === 'checkbox' ? input.checked : input.value) fields.set(input.name, input.value);
+    else fields.delete(input.name);
+  }
+  if (input.matches('textarea')) number();
+  edited();
 });
 
 document.addEventListener('click', event => {
-  if (/** @type {Element} */ (event.target).closest('#deploy [data-preview]')) preview();
+  const button = /** @type {Element} */ (event.target).closest('#deploy button');
+  if (!(button instanceof HTMLButtonElement)) return;
+  const action = button.dataset;
+  if ('preview' in action && editor()?.reportValidity()) preview();
+  if (action.forget) upload(action.forget, undefined);
+  if ('discard' in action) {
+    discardDraft(stack());
+    showError('');
+    load();
+  }
+  if ('addFile' in action || action.removeFile) {
+    const all = texts().filter((_, i) => String(i) !== action.removeFile);
+    showFiles('addFile' in action ? [...all, { name: `override${all.length}.yml`, text: '' }] : all);
+    edited();
+  }
 });
 
 document.addEventListener('answered', event => {
-  const form = event.target;
-  if (!(form instanceof HTMLFormElement) || form.id !== 'deploy') return;
+  if (event.target !== editor()) return;
   if (/** @type {CustomEvent<string>} */ (event).detail) {
     preview();
   } else {
-    history.pushState(null, '', '/stacks/' + encodeURIComponent(String(new FormData(form).get('stack'))));
+    discardDraft(stack());
+    history.pushState(null, '', `/stacks/${encodeURIComponent(field('stack').value.trim())}`);
     dispatchEvent(new PopStateEvent('popstate'));
   }
 });

@@ -1,5 +1,6 @@
 package dev.muster.stack;
 
+import dev.muster.api.StackInputs;
 import dev.muster.api.StackSpec;
 import dev.muster.stack.convert.ManagerRules;
 import dev.muster.stack.convert.Namespace;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -55,9 +57,45 @@ public record StackFiles(
         this(sources, directory, environment, files, StackOptions.DEFAULT);
     }
 
+    /**
+     * A result, and what it was made from.
+     *
+     * @param variables those that the files use, set or not, as far as the files could be read
+     * @param inputs with these, the same files give the same result on another host
+     */
+    public record Reading(StackResult result, Set<String> variables, StackInputs inputs) {}
+
+    /** Reads the specs of the stack with this name, and notes what that takes. */
+    public Reading read(String stack) {
+        LoadContext plain = context();
+        Variables variables = plain.variables();
+        var reader = new RecordingReader(files);
+        StackResult result = specs(
+                stack,
+                new LoadContext(directory, variables, plain.dialect(), reader, plain.problems(), plain.warnings()));
+        Set<String> used = new TreeSet<>(variables.asked());
+        // Values in env files may use variables too.
+        reader.files()
+                .forEach(file -> used.addAll(variables
+                        .values(StackTexts.variables(file.getContent().toStringUtf8()))
+                        .keySet()));
+        var inputs = StackInputs.newBuilder()
+                .setDirectory(directory)
+                .setStrictSwarm(options.dialect() == Dialect.SWARM)
+                .putAllVariables(variables.values(used))
+                .addAllFiles(reader.files());
+        if (!options.profiles().isEmpty()) {
+            inputs.putVariables(StackLoader.PROFILES, String.join(",", new TreeSet<>(options.profiles())));
+        }
+        return new Reading(result, used, inputs.build());
+    }
+
     /** The specs of the stack with this name. */
     public StackResult specs(String stack) {
-        LoadContext context = context();
+        return specs(stack, context());
+    }
+
+    private StackResult specs(String stack, LoadContext context) {
         Optional<Value.Mapping> merged = load(context, true);
         Optional<StackSpec> specs = merged.map(new StackConverter(stack, context)::convert);
         checkEncoding(context);

@@ -1,6 +1,7 @@
 package dev.muster.stack;
 
 import dev.muster.api.StackFile;
+import dev.muster.api.StackInputs;
 import dev.muster.stack.document.Problems;
 import dev.muster.stack.document.Value;
 import dev.muster.stack.document.YamlReader;
@@ -47,6 +48,11 @@ public final class StackTexts {
                 : files.stream()
                         .map(file -> without(file.getName(), "the files have more than " + MAX_BYTES / 1024 + " KB"))
                         .toList();
+    }
+
+    /** Whether a cluster keeps these variables and env files. They have a limit of their own, of the same size. */
+    public static boolean fits(StackInputs inputs) {
+        return inputs.getSerializedSize() <= MAX_BYTES;
     }
 
     private static StackFile without(String name, String why) {

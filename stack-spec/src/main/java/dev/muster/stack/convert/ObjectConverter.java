@@ -6,6 +6,7 @@ import dev.muster.api.Driver;
 import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
+import dev.muster.api.NamedFile;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.SecretSpec;
@@ -137,7 +138,9 @@ final class ObjectConverter {
         String what = kind + " " + name + ": open " + path + ": ";
         Value.Scalar file = entry.scalar("file").orElseThrow();
         try {
-            byte[] content = context.files().read(path, MAX_BYTES);
+            var use = kind.equals("secret") ? NamedFile.Use.SECRET : NamedFile.Use.CONFIG;
+            byte[] content = context.files()
+                    .content(use, namespace.annotations(name, entry).getName(), path, MAX_BYTES);
             if (content.length <= MAX_BYTES) {
                 warnUtf16(path, file, content);
                 return ByteString.copyFrom(content);

@@ -70,11 +70,10 @@ public record LoadContext(
      * absolute path stays unchanged, because a trailing slash in a mount's source is part of the service's spec.
      */
     public String absolute(String path) {
-        String home = variables.ofCaller("HOME").orElse("");
-        String expanded = path;
-        if (!home.isEmpty() && (path.equals("~") || path.startsWith("~/"))) {
-            expanded = home + path.substring(1);
-        }
+        String home = path.equals("~") || path.startsWith("~/")
+                ? variables.ofCaller("HOME").orElse("")
+                : "";
+        String expanded = home.isEmpty() ? path : home + path.substring(1);
         if (expanded.startsWith("/")) {
             return expanded;
         }

@@ -14,6 +14,9 @@ import java.util.Set;
  */
 public final class StackLoader {
 
+    /** The variable that names the profiles if the options name none. */
+    public static final String PROFILES = "COMPOSE_PROFILES";
+
     private final LoadContext context;
     private final boolean interpolate;
     private final Inclusion inclusion;
@@ -48,10 +51,7 @@ public final class StackLoader {
 
     private Set<String> wanted(Set<String> profiles) {
         return profiles.isEmpty()
-                ? context.variables()
-                        .named("COMPOSE_PROFILES")
-                        .map(Profiles::split)
-                        .orElse(Set.of())
+                ? context.variables().named(PROFILES).map(Profiles::split).orElse(Set.of())
                 : profiles;
     }
 

@@ -28,7 +28,12 @@ public final class Variables {
     private final List<Problem> unread;
     private final Set<String> names = new TreeSet<>();
 
-    private Variables(Map<String, String> callers, Map<String, String> others, List<Problem> unread) {
+    /** Shared with the variables of included files, which are made from these. */
+    private final Set<String> asked;
+
+    private Variables(
+            Map<String, String> callers, Map<String, String> others, List<Problem> unread, Set<String> asked) {
+        this.asked = asked;
         this.callers = callers;
         this.all = new LinkedHashMap<>(others);
         all.putAll(callers);
@@ -36,7 +41,7 @@ public final class Variables {
     }
 
     public static Variables of(Map<String, String> callers) {
-        return new Variables(callers, Map.of(), List.of());
+        return new Variables(callers, Map.of(), List.of(), new TreeSet<>());
     }
 
     /** Adds the variables of these files. Later files override earlier ones. */
@@ -65,7 +70,7 @@ public final class Variables {
                 problems.add(Position.start(path), LoadContext.reason(path, failure));
             }
         }
-        return new Variables(all, others, unread);
+        return new Variables(all, others, unread, asked);
     }
 
     /**
@@ -83,7 +88,7 @@ public final class Variables {
         }
         Variables result = with(List.of(path), context.files(), mistakes, mistakes);
         context.warn(mistakes);
-        return new Variables(result.callers, result.all, encoding.all());
+        return new Variables(result.callers, result.all, encoding.all(), asked);
     }
 
     /** The reasons why the file .env could not be read: a missing variable may be in that file. */
@@ -98,6 +103,9 @@ public final class Variables {
 
     /** The caller's value of a variable, ignoring env files. */
     Optional<String> ofCaller(String name) {
+        if (callers.containsKey(name)) {
+            asked.add(name);
+        }
         return Optional.ofNullable(callers.get(name));
     }
 
@@ -109,6 +117,19 @@ public final class Variables {
 
     public void used(Collection<String> some) {
         names.addAll(some);
+        asked.addAll(some);
+    }
+
+    /** The variables on which the result depends: also those of included files, and those that fill empty values. */
+    public Set<String> asked() {
+        return Set.copyOf(asked);
+    }
+
+    /** The values of those of these variables that are set. */
+    public Map<String, String> values(Set<String> some) {
+        Map<String, String> values = new LinkedHashMap<>(all);
+        values.keySet().retainAll(some);
+        return values;
     }
 
     /** The variables that were used, whether they are set or not. */

@@ -53,7 +53,8 @@ record StackRequest(ApplyStackRequest request, Places places) {
         String stack = StackDeploy.checkedName(invocation.arguments().first());
         ResolveImage resolve = resolve(invocation.text("resolve-image"));
         StackFiles files = StackSources.read(invocation);
-        StackResult.Parsed parsed = parse(files, stack);
+        StackFiles.Reading reading = files.read(stack);
+        StackResult.Parsed parsed = parsed(reading.result());
         parsed.warnings().forEach(invocation.console()::warn);
         checkManager(invocation);
         ApplyStackRequest.Builder request = ApplyStackRequest.newBuilder()
@@ -61,6 +62,7 @@ record StackRequest(ApplyStackRequest request, Places places) {
                 .setPrune(invocation.is("prune"))
                 .setResolveImage(resolve)
                 .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
+                .setInputs(reading.inputs())
                 .addAllFiles(StackTexts.kept(files.sources()));
         if (invocation.is("with-registry-auth")) {
             request.putAllRegistryAuths(auths(invocation, parsed.specs()));
@@ -112,8 +114,8 @@ record StackRequest(ApplyStackRequest request, Places places) {
         };
     }
 
-    private static StackResult.Parsed parse(StackFiles files, String stack) {
-        return switch (files.specs(stack)) {
+    private static StackResult.Parsed parsed(StackResult result) {
+        return switch (result) {
             case StackResult.Parsed parsed -> parsed;
             case StackResult.Invalid(List<Problem> problems) -> throw StackSources.failure(problems);
             case StackResult.Rendered _ -> throw new IllegalStateException("specs were asked for");

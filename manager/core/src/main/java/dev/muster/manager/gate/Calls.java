@@ -13,6 +13,7 @@ import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
 import dev.muster.rpc.Responses;
@@ -22,7 +23,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
@@ -148,10 +148,10 @@ public record Calls(Control control, HttpCaller caller) {
         return control.invitations().make(user);
     }
 
-    /** The names of the variables that had a value in the stack's last deploy; empty if they are not known. */
-    public Optional<List<String>> stackVariables(String stack) {
+    /** What the cluster keeps for the next deploy of a stack. */
+    public KeptStack keptStack(String stack) {
         check(ControlCalls.applyStack());
-        return control.stacks().variables(stack);
+        return control.stacks().kept(stack);
     }
 
     /** Records in the audit log that the caller is shown something confidential. */

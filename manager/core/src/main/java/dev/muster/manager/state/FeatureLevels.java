@@ -21,6 +21,9 @@ public final class FeatureLevels {
     /** The files of stacks. */
     private static final int STACK_FILES = 3;
 
+    /** The variables and env files of stacks: an older leader would keep them beside the files of a later deploy. */
+    private static final int STACK_INPUTS = 7;
+
     /** Stand-alone containers in networks: an older leader would give their addresses to others. */
     private static final int CONTAINER_ADDRESSES = 4;
 
@@ -66,6 +69,9 @@ public final class FeatureLevels {
                 || change.getObject().getUser().getKeptBeganMs() != 0
                 || change.getObject().getCluster().getDashboard().getSessionsCount() > 0) {
             return SESSION_LISTS;
+        }
+        if (change.getObject().getStack().hasInputs()) {
+            return STACK_INPUTS;
         }
         if (givesRole(change, "responder")) {
             return RESPONDERS;
@@ -128,6 +134,11 @@ public final class FeatureLevels {
     /** Whether the cluster keeps how stacks were deployed. */
     public static boolean keepsStackFiles(ClusterState state) {
         return state.featureLevel() >= STACK_FILES;
+    }
+
+    /** Whether the cluster keeps the variables of stacks, and the files that stack files name. */
+    public static boolean keepsStackInputs(ClusterState state) {
+        return state.featureLevel() >= STACK_INPUTS;
     }
 
     /** Why the change set must not be proposed yet; empty if it may be. */

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 final class Actions {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Forms may contain stack files. */
-    private static final int MAX_FORM_BYTES = 2 * 1024 * 1024;
+    /** Forms may contain stack files, and 5 MB of files that these name, as base64. */
+    private static final int MAX_FORM_BYTES = 8 * 1024 * 1024;
 
     private final Router router;
     private final Supplier<Control> control;

@@ -21,6 +21,8 @@ final class Assets {
             "live.js",
             "session.js",
             "editor.js",
+            "draft.js",
+            "uploads.js",
             "services.js",
             "columns.js",
             "logs.js",

@@ -6,7 +6,7 @@ import dev.muster.api.RemoveStackRequest;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JteplanGenerated;
-import dev.muster.manager.dashboard.view.PlanView;
+import dev.muster.manager.dashboard.page.JtestackInputsGenerated;
 import dev.muster.manager.dashboard.view.Stacks;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Recorded;
@@ -22,8 +22,11 @@ record StackActions(Calls calls) {
     }
 
     private Html preview(Form form) {
-        PlanView plan = new Deployment(calls).preview(form);
-        return new Html(Pages.write(out -> JteplanGenerated.render(out, null, plan)));
+        Deployment.Preview preview = new Deployment(calls).preview(form);
+        return new Html(Pages.write(out -> {
+            JteplanGenerated.render(out, null, preview.plan());
+            JtestackInputsGenerated.render(out, null, preview.inputs());
+        }));
     }
 
     private Done deploy(Form form) {

@@ -172,7 +172,7 @@ class ActionsTest {
     void aMistakeIsNamedWithItsLineAndNoFileOfTheHostIsRead() {
         assertThat(preview(file("services:\n  web:\n    imag: nginx"))).contains("Line 3", "imag");
         assertThat(preview(file("services: {web: {image: nginx, env_file: /etc/passwd}}")))
-                .contains("the dashboard reads no files")
+                .contains("The stack needs /etc/passwd.")
                 .doesNotContain("root:");
         assertThat(preview(file("services: {web: {image: nginx}}\nconfigs: {a: {file: /etc/hostname}}")))
                 .contains("the dashboard reads no files");

@@ -40,7 +40,7 @@ class DeploymentTest {
                     "{services: {web: {image: nginx, secrets: [key], environment: [PASSWORD]}}, secrets: {key: {content: $PASSWORD}}}"));
 
     private PlanView preview() {
-        return deployment.preview(new Form(fields));
+        return deployment.preview(new Form(fields)).plan();
     }
 
     private void deploy(PlanView plan) {
@@ -114,9 +114,14 @@ class DeploymentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"A=${PASSWORD}", "A=${PASSWORD:-default}", "A=db://u:$PASSWORD@db", "PASSWORD"})
-    void aVariableThatHadAValueBlocksTheDeployUntilItsLossIsAccepted(String use) {
+    void aValueThatWasNotKeptBlocksTheDeployUntilItsLossIsAccepted(String use) {
         fields.put("file", "services: {web: {image: 'nginx:${TAG:-1}', environment: ['" + use + "']}}");
         deploy(preview());
+        cluster.log.propose(new ChangeSetBuilder(cluster.now, "test")
+                .update(cluster.state().stacks().firstEntry().getValue().toBuilder()
+                        .clearInputs()
+                        .build())
+                .build());
         fields.put("variable.PASSWORD", "");
         assertThat(preview().sentence()).isEqualTo("PASSWORD needs a value.");
         assertThat(preview().previewed()).isEmpty();
@@ -134,6 +139,7 @@ class DeploymentTest {
         cluster.log.propose(new ChangeSetBuilder(cluster.now, "test")
                 .update(cluster.state().stacks().firstEntry().getValue().toBuilder()
                         .clearVariables()
+                        .clearInputs()
                         .build())
                 .build());
         fields.remove("variable.PASSWORD");

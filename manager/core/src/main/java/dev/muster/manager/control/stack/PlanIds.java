@@ -4,35 +4,37 @@ import dev.muster.api.ApplyStackRequest;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Kind;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.StackAction;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.RpcCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Ties a deploy to its preview. The id of a plan is the version of the state, and a hash of the actions and of the
- * versions of the specs that they replace: a hidden value can change without a change in the actions. Pure.
+ * Ties a deploy to its preview. The id of a plan is the version of the state, and a hash of the actions, the images,
+ * and the versions of what is kept or replaced: a hidden value can change without a change in the actions. Pure.
  */
 final class PlanIds {
     private static final int MAX_NAMES = 3;
 
     private PlanIds() {}
 
-    static String of(ClusterState state, String stack, List<StackAction> actions) {
-        return state.version() + "_" + hash(state, stack, actions);
+    static String of(ClusterState state, String stack, List<StackAction> actions, List<ServiceSpec> services) {
+        return state.version() + "_" + hash(state, stack, actions, services);
     }
 
     /** Refuses a deploy that names a plan, and would now do something else. */
-    static void require(ClusterState state, ApplyStackRequest request, List<StackAction> actions) {
+    static void require(
+            ClusterState state, ApplyStackRequest request, List<StackAction> actions, List<ServiceSpec> services) {
         String id = request.getPlanId();
         String stack = request.getStack().getNamespace();
-        if (id.isEmpty() || id.endsWith("_" + hash(state, stack, actions))) {
+        if (id.isEmpty() || id.endsWith("_" + hash(state, stack, actions, services))) {
             return;
         }
         if (!id.matches("[0-9]{1,18}_.*")) {
@@ -48,10 +50,11 @@ final class PlanIds {
                         + " since the preview. Check the new preview.");
     }
 
-    private static String hash(ClusterState state, String stack, List<StackAction> actions) {
-        var text = new StringBuilder();
-        Optional.ofNullable(state.stacks().get(stack))
-                .ifPresent(record -> text.append(record.getMeta().getVersion()));
+    private static String hash(
+            ClusterState state, String stack, List<StackAction> actions, List<ServiceSpec> services) {
+        var text = new StringBuilder(new KeptStack(state, stack).version());
+        services.forEach(
+                spec -> text.append(spec.getTask().getContainer().getImage()).append(ImagePins.id(spec)));
         for (var action : actions) {
             // The ids in the actions are new in each run for what is created.
             var id = state.idNamed(action.getKind(), action.getName()).orElse("");
@@ -61,9 +64,6 @@ final class PlanIds {
                     action.getName(),
                     id,
                     state.service(id).map(Service::getSpecChangedAfter).orElse(0L)));
-            action.getChangesList().stream()
-                    .filter(change -> change.getField().equals("image"))
-                    .forEach(change -> text.append(change.getAfter()));
         }
         return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8))
                 .toString();

@@ -29,10 +29,14 @@ final class StackRecords {
                 .orElseGet(() -> Stack.newBuilder().setId(name))
                 .clearFiles()
                 .clearVariables()
+                .clearInputs()
                 .addAllFiles(StackTexts.bounded(request.getFilesList()))
                 .setActor(changes.actor().orElseGet(Actor::getDefaultInstance));
         if (request.hasVariables() && request.getVariables().getSerializedSize() <= StackTexts.MAX_BYTES) {
             record.setVariables(request.getVariables());
+        }
+        if (request.hasInputs() && FeatureLevels.keepsStackInputs(state) && StackTexts.fits(request.getInputs())) {
+            record.setInputs(request.getInputs());
         }
         if (stored.isPresent()) {
             changes.update(record.build());

@@ -6,7 +6,6 @@ import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.RemoveStackResponse;
-import dev.muster.api.Stack;
 import dev.muster.api.StackAction;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.network.Networks;
@@ -18,11 +17,11 @@ import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.stack.StackTexts;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Stacks: all of a stack's objects are deployed, or removed, in one change. */
@@ -52,7 +51,7 @@ public final class Stacks {
                 : transactions.commit("ApplyStack", (state, changes) -> {
                     StackRecords.keep(state, changes, labelled);
                     var done = plan(state, changes, labelled).decide(decided.services(), labelled.getPrune());
-                    PlanIds.require(state, labelled, done.actions());
+                    PlanIds.require(state, labelled, done.actions(), decided.services());
                     return done;
                 });
         var response = ApplyStackResponse.newBuilder()
@@ -60,8 +59,13 @@ public final class Stacks {
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
+        if (!StackTexts.fits(request.getInputs())) {
+            response.addWarnings("the stack's variables, env files and included files have more than "
+                    + StackTexts.MAX_BYTES / 1024 + " KB, so the cluster does not keep them for the dashboard");
+        }
         if (request.getDryRun()) {
-            response.setPlanId(PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions()));
+            response.setPlanId(
+                    PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions(), decided.services()));
         }
         for (var network : labelled.getStack().getNetworksList()) {
             if (before.networkNamed(network.getAnnotations().getName()).isEmpty()) {
@@ -150,10 +154,7 @@ public final class Stacks {
                 .build();
     }
 
-    /** The variables that had a value in the stack's last deploy; empty if that is not known. */
-    public Optional<List<String>> variables(String stack) {
-        return Optional.ofNullable(transactions.read().stacks().get(stack))
-                .filter(Stack::hasVariables)
-                .map(record -> record.getVariables().getNamesList());
+    public KeptStack kept(String stack) {
+        return new KeptStack(transactions.read(), stack);
     }
 }

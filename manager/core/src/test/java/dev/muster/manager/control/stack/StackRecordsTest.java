@@ -11,6 +11,7 @@ import dev.muster.api.ConfigSpec;
 import dev.muster.api.RemoveStackRequest;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
+import dev.muster.api.StackInputs;
 import dev.muster.api.StackSpec;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.write.CurrentActor;
@@ -70,6 +71,24 @@ class StackRecordsTest {
         apply("ann", deploy().addFiles(FILE.toBuilder().setText("#".repeat(StackTexts.MAX_BYTES + 1))));
         assertThat(record().getFiles(0).getText()).isEmpty();
         assertThat(record().getFiles(0).getLeftOut()).contains("256 KB");
+    }
+
+    @Test
+    void variablesAreKeptFromLevelSevenAndUpToTheirLimit() {
+        var inputs = StackInputs.newBuilder().putVariables("A", "1");
+        var old = new ControlFixture(6);
+        old.control.stacks().apply(deploy().addFiles(FILE).setInputs(inputs).build());
+        assertThat(old.state().stacks().get("shop").hasInputs()).isFalse();
+
+        apply("ann", deploy().addFiles(FILE).setInputs(inputs));
+        assertThat(record().getInputs()).isEqualTo(inputs.build());
+
+        inputs.putVariables("B", "x".repeat(StackTexts.MAX_BYTES));
+        var answer = fixture.control
+                .stacks()
+                .apply(deploy().addFiles(FILE).setInputs(inputs).build());
+        assertThat(answer.getWarningsList()).singleElement().asString().contains("does not keep them");
+        assertThat(record().hasInputs()).isFalse();
     }
 
     @Test

@@ -255,6 +255,22 @@ class StacksTest {
     }
 
     @Test
+    void aPlanIsRefusedIfATagPointsToAnotherDigestSince() {
+        fixture.registry.put("nginx:alpine", new Resolved("nginx:alpine" + DIGEST_1, List.of()));
+        var request = ApplyStackRequest.newBuilder().setStack(stack()).setResolveImage(ResolveImage.CHANGED);
+        request.setPlanId(fixture.control
+                .stacks()
+                .apply(request.clone().setDryRun(true).build())
+                .getPlanId());
+
+        fixture.registry.put("nginx:alpine", new Resolved("nginx:alpine" + DIGEST_2, List.of()));
+        assertThatThrownBy(() -> apply(request)).hasMessageContaining("one of its images has changed");
+
+        fixture.registry.put("nginx:alpine", new Resolved("nginx:alpine" + DIGEST_1, List.of()));
+        assertThat(apply(request)).contains("CREATE s_web");
+    }
+
+    @Test
     void anOutageOfTheRegistryRestartsNothing() {
         fixture.registry.put("nginx:alpine", new Resolved("nginx:alpine" + DIGEST_1, List.of()));
         fixture.registry.put("api:1", new Resolved("api:1" + DIGEST_1, List.of()));

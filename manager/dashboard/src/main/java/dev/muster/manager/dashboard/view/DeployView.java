@@ -2,22 +2,19 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
-import dev.muster.stack.StackTexts;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The deploy page: the files of the last deploy, for editing. Pure.
  *
  * @param files at least one; the first one is empty if nothing is known
- * @param variables the variables that the files use
+ * @param version of the last deploy; 0 if there is none
  * @param note says when the files were deployed; empty if they are new
- * @param missing why a file cannot be changed here; empty if it can
+ * @param missing why a file has no text; empty if all have
  */
 public record DeployView(
-        Summary summary, String stack, List<StackFile> files, Set<String> variables, String note, String missing)
+        Summary summary, String stack, List<StackFile> files, long version, String note, String missing)
         implements PageView {
 
     /**
@@ -29,13 +26,11 @@ public record DeployView(
         Optional<Stack> record = Optional.ofNullable(model.state().stacks().get(name))
                 .filter(stack -> reads && stack.getFilesCount() > 0);
         List<StackFile> files = record.map(Stack::getFilesList).orElse(List.of());
-        Set<String> variables = new TreeSet<>();
-        files.forEach(file -> variables.addAll(StackTexts.variables(file.getText())));
         String missing = files.stream()
                 .filter(file -> !file.getLeftOut().isEmpty())
                 .findFirst()
-                .map(file -> file.getName() + " is not kept here, as " + file.getLeftOut()
-                        + ". Deploy it from where it is: muster stack deploy -c " + file.getName() + " " + name)
+                .map(file ->
+                        file.getName() + " is not kept here, as " + file.getLeftOut() + ". Paste or choose it again.")
                 .orElse("");
         return new DeployView(
                 new Summary(
@@ -44,10 +39,10 @@ public record DeployView(
                         "Nothing changes before you have seen what will.",
                         "deploy"),
                 name,
-                files.isEmpty() || !missing.isEmpty()
+                files.isEmpty()
                         ? List.of(StackFile.newBuilder().setName("stack.yml").build())
                         : files,
-                variables,
+                record.map(stack -> stack.getMeta().getVersion()).orElse(0L),
                 record.map(stack -> "as deployed at "
                                 + model.age(stack.getMeta().getUpdatedAt()).clock()
                                 + (stack.getActor().getName().isEmpty()

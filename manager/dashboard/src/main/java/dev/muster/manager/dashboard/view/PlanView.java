@@ -6,10 +6,14 @@ import dev.muster.api.Kind;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ShownText;
 import dev.muster.api.StackAction;
+import dev.muster.api.StackSpec;
 import dev.muster.api.TaskTurnover;
 import dev.muster.stack.document.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The preview of a deploy's changes. Pure.
@@ -19,6 +23,12 @@ import java.util.List;
  */
 public record PlanView(
         Mark mark, String sentence, List<Change> changes, List<Note> notes, List<Lost> lost, String previewed) {
+    /** A headline has room for this many names. */
+    private static final int MAX_NAMED = 3;
+
+    private static final String CREATED = "is created";
+    private static final Pattern DIGEST = Pattern.compile("(sha256:[0-9a-f]{12})[0-9a-f]{52}");
+
     /**
      * A variable that would lose its value.
      *
@@ -28,7 +38,11 @@ public record PlanView(
     public record Lost(String name, boolean certain, boolean accepted) {}
 
     /** An object that is created, updated or removed. */
-    public record Change(String kind, String name, String does, String restarts, List<Field> fields) {}
+    public record Change(String kind, String name, String does, String restarts, List<Field> fields) {
+        public boolean created() {
+            return does.equals(CREATED);
+        }
+    }
 
     /** A field before and after; one of them is empty if the field is added or removed. */
     public record Field(String name, String before, String after) {}
@@ -79,10 +93,43 @@ public record PlanView(
                 "");
     }
 
+    /** There is no mistake, but the user has yet to do something. */
+    public static PlanView waiting(String sentence) {
+        return new PlanView(Mark.WARN, sentence, List.of(), List.of(), List.of(), "");
+    }
+
+    /** Names the files and variables that the user has yet to give. */
+    public static PlanView needs(StackInputsView inputs) {
+        List<String> needed = Stream.concat(inputs.files().stream(), inputs.variables().stream())
+                .filter(input -> input.source() == StackInputsView.Source.NEEDED)
+                .map(StackInputsView.Input::label)
+                .toList();
+        return waiting(
+                needed.isEmpty() || needed.size() > MAX_NAMED
+                        ? "The stack needs more files or values."
+                        : "The stack needs " + Words.list(needed) + ".");
+    }
+
     public static PlanView of(ApplyStackResponse response, List<String> warnings, List<Lost> lost, String previewed) {
+        return of(response, warnings, lost, previewed, StackSpec.getDefaultInstance(), UnaryOperator.identity());
+    }
+
+    /**
+     * The preview of a stack.
+     *
+     * @param specs give the main facts of new objects
+     * @param hidden replaces what must not be shown in a field. An image is shown as it is
+     */
+    public static PlanView of(
+            ApplyStackResponse response,
+            List<String> warnings,
+            List<Lost> lost,
+            String previewed,
+            StackSpec specs,
+            UnaryOperator<String> hidden) {
         List<Change> changes = response.getActionsList().stream()
                 .filter(action -> action.getAction() != StackAction.Action.UNCHANGED)
-                .map(PlanView::change)
+                .map(action -> change(action, specs, hidden))
                 .toList();
         long restarts = response.getActionsList().stream()
                 .mapToLong(action -> action.getTasks().getReplacedTotal())
@@ -109,19 +156,37 @@ public record PlanView(
                 previewed);
     }
 
-    private static Change change(StackAction action) {
+    private static Change change(StackAction action, StackSpec specs, UnaryOperator<String> hidden) {
         TaskTurnover tasks = action.getTasks();
         String restarts = tasks.getReplacedTotal() > 0 ? Long.toString(tasks.getReplacedTotal()) : "";
         return new Change(
                 word(action.getKind()),
                 action.getName(),
                 switch (action.getAction()) {
-                    case CREATE -> "is created";
+                    case CREATE -> CREATED;
                     case REMOVE -> "is removed";
-                    case UPDATE, UNCHANGED, UNRECOGNIZED -> "is updated";
+                    case UPDATE, UNCHANGED, UNRECOGNIZED ->
+                        action.getChangesCount() > 0
+                                ? "is updated"
+                                : "is written differently, but no setting changes its value";
                 },
                 restarts,
-                action.getChangesList().stream().map(PlanView::field).toList());
+                Stream.concat(
+                                action.getChangesList().stream().map(PlanView::field),
+                                NewObjects.facts(action, specs).stream())
+                        .map(field -> field.name().equals("image") ? field : hide(field, hidden))
+                        .toList());
+    }
+
+    private static Field hide(Field field, UnaryOperator<String> hidden) {
+        String before = hidden.apply(field.before());
+        String after = hidden.apply(field.after());
+        boolean alike = before.equals(after) && !field.before().equals(field.after());
+        return new Field(hidden.apply(field.name()), before, alike ? after + " (new value)" : after);
+    }
+
+    private static String shortDigests(String text) {
+        return DIGEST.matcher(text).replaceAll("$1");
     }
 
     private static String word(Kind kind) {
@@ -131,7 +196,7 @@ public record PlanView(
     static Field field(FieldChange change) {
         String name = change.getField().replaceFirst("^environment\\.", "");
         if (!change.getHidden()) {
-            return new Field(name, change.getBefore(), change.getAfter());
+            return new Field(name, shortDigests(change.getBefore()), shortDigests(change.getAfter()));
         }
         return new Field(
                 name,

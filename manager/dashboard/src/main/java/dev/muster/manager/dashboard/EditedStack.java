@@ -1,0 +1,218 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.StackInputs;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.control.stack.KeptStack;
+import dev.muster.manager.dashboard.view.StackInputsView;
+import dev.muster.manager.dashboard.view.StackInputsView.Input;
+import dev.muster.manager.dashboard.view.StackInputsView.Source;
+import dev.muster.stack.StackFiles;
+import dev.muster.stack.StackResult;
+import dev.muster.stack.StackTexts;
+import dev.muster.stack.document.Dialect;
+import dev.muster.stack.document.Problem;
+import dev.muster.stack.document.Problems;
+import dev.muster.stack.interpolate.DotEnv;
+import dev.muster.stack.load.StackLoader;
+import dev.muster.stack.load.StackOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** The editor's form, read as a stack. What the form does not bring comes from the stack's last deploy. One request. */
+final class EditedStack {
+    /** The start of the field with which the user agrees that a variable loses its value. */
+    static final String UNSET = "unset.";
+
+    private static final String FILE = "file";
+    private static final String VARIABLE = "variable.";
+    private static final int MAX_FILES = 20;
+
+    /** Of each kind: a page must stay small whatever a file names. */
+    private static final int MAX_FIELDS = 500;
+
+    private static final Pattern REQUIRED = Pattern.compile("required variable (\\w+) is missing a value");
+
+    private final Form form;
+    private final KeptStack kept;
+    private final StackInputs last;
+
+    /** Ends with a slash. */
+    private final String directory;
+
+    private final List<StackLoader.Source> sources;
+    private final Map<String, String> given;
+    private final Map<String, String> values;
+    private final NamedFiles files;
+    private final StackFiles.Reading reading;
+
+    EditedStack(Form form, KeptStack kept) {
+        this.form = form;
+        this.kept = kept;
+        last = kept.lastDeploy().getInputs();
+        directory = last.getDirectory().endsWith("/") ? last.getDirectory() : last.getDirectory() + "/";
+        sources = sources(form);
+        given = given(form, directory + ".env");
+        values = new HashMap<>(last.getVariablesMap());
+        values.keySet().removeIf(name -> form.has(UNSET + name));
+        values.putAll(given);
+        files = new NamedFiles(form, kept, false);
+        reading = read(files);
+    }
+
+    private StackFiles.Reading read(NamedFiles from) {
+        var options = new StackOptions(last.getStrictSwarm() ? Dialect.SWARM : Dialect.COMPOSE, List.of(), Set.of());
+        String name = form.text("stack").strip();
+        // Files and variables are found before the stack has a name.
+        return new StackFiles(sources, directory, values, from, options).read(name.isEmpty() ? "stack" : name);
+    }
+
+    /**
+     * {@code file} with its name in {@code name}, then {@code file2} and {@code name2}, and so on: later ones override
+     * earlier ones.
+     */
+    private static List<StackLoader.Source> sources(Form form) {
+        if (form.has(FILE + (MAX_FILES + 1))) {
+            throw new HttpFailure(400, "The editor merges up to " + MAX_FILES + " stack files.");
+        }
+        List<StackLoader.Source> sources = new ArrayList<>();
+        for (int i = 1; i == 1 || form.has(FILE + i); i++) {
+            String number = i == 1 ? "" : Integer.toString(i);
+            String name = form.has("name" + number) ? form.text("name" + number) : "stack" + number + ".yml";
+            sources.add(new StackLoader.Source(name, form.text(FILE + number)));
+        }
+        return sources;
+    }
+
+    /** The values in an uploaded .env, and over them those in the fields. An empty field sets nothing. */
+    private static Map<String, String> given(Form form, String dotEnv) {
+        Map<String, String> typed = Form.variables(form.has("variables") ? form.text("variables") : "", "Variables");
+        form.fields().keySet().stream()
+                .filter(field -> field.startsWith(VARIABLE) && !form.text(field).isEmpty())
+                .forEach(field -> typed.put(field.substring(VARIABLE.length()), form.text(field)));
+        Map<String, String> given = NamedFiles.uploaded(form, dotEnv)
+                .map(bytes -> envFile(bytes, typed))
+                .orElseGet(HashMap::new);
+        given.putAll(typed);
+        return given;
+    }
+
+    /** Mistakes in the file are reported when the stack is read. */
+    private static Map<String, String> envFile(byte[] bytes, Map<String, String> known) {
+        Map<String, String> variables = new HashMap<>();
+        DotEnv.read("", bytes, known, new Problems(), new Problems())
+                .forEach(variable -> variable.value().ifPresent(value -> variables.put(variable.name(), value)));
+        return variables;
+    }
+
+    List<StackLoader.Source> sources() {
+        return sources;
+    }
+
+    StackFiles.Reading reading() {
+        return reading;
+    }
+
+    /** Hides the old and new values of the stack's variables. */
+    HiddenValues hidden() {
+        return new HiddenValues(List.of(reading.inputs().getVariablesMap(), last.getVariablesMap()), sources);
+    }
+
+    /** Also hides the values in env files, which a message about such a file may quote. */
+    HiddenValues hiddenInMessages() {
+        var all = new ArrayList<>(List.of(values, last.getVariablesMap()));
+        reading.inputs()
+                .getFilesList()
+                .forEach(file -> all.add(envFile(file.getContent().toByteArray(), values)));
+        return new HiddenValues(all, sources);
+    }
+
+    private List<Problem> problems() {
+        return reading.result() instanceof StackResult.Invalid invalid ? invalid.problems() : List.of();
+    }
+
+    /** The problems other than a file or variable that the user has yet to give. */
+    List<Problem> mistakes() {
+        Set<String> variables = variableNames();
+        return problems().stream()
+                .filter(problem -> files.asked().keySet().stream().noneMatch(path -> lacksFile(problem, path)))
+                .filter(problem -> variables.stream().noneMatch(name -> lacksVariable(problem, name)))
+                .toList();
+    }
+
+    private static boolean lacksFile(Problem problem, String path) {
+        return problem.message().endsWith("open " + path + ": no such file or directory");
+    }
+
+    private static boolean lacksVariable(Problem problem, String name) {
+        return problem.message().endsWith("the variable " + name + " is not set")
+                || problem.message().contains("required variable " + name + " is missing a value");
+    }
+
+    /** The reading ends at the first file with a problem, and does not see a required variable that is missing. */
+    private Set<String> variableNames() {
+        Set<String> names = new TreeSet<>(reading.variables());
+        if (!problems().isEmpty()) {
+            sources.forEach(source -> names.addAll(StackTexts.variables(source.text())));
+            problems().stream()
+                    .flatMap(problem -> REQUIRED.matcher(problem.message()).results())
+                    .forEach(found -> names.add(found.group(1)));
+        }
+        if (!values.containsKey(StackLoader.PROFILES)
+                && !last.containsVariables(StackLoader.PROFILES)
+                && sources.stream().noneMatch(source -> source.text().contains("profiles"))) {
+            names.remove(StackLoader.PROFILES);
+        }
+        return names;
+    }
+
+    StackInputsView inputs() {
+        Map<String, Source> paths = new LinkedHashMap<>(files.asked());
+        Set<String> names = variableNames();
+        paths.replaceAll((path, source) ->
+                problems().stream().anyMatch(problem -> lacksFile(problem, path)) ? Source.NEEDED : source);
+        if (paths.containsValue(Source.NEEDED)) {
+            var further = new NamedFiles(form, kept, true);
+            read(further).variables().stream()
+                    .filter(name -> !name.equals(StackLoader.PROFILES))
+                    .forEach(names::add);
+            further.asked().forEach(paths::putIfAbsent);
+        }
+        if (names.isEmpty()) {
+            paths.remove(directory + ".env", Source.NONE);
+        }
+        return new StackInputsView(
+                paths.entrySet().stream()
+                        .limit(MAX_FIELDS)
+                        .map(file -> new Input(file.getKey(), relative(file.getKey()), file.getValue()))
+                        .toList(),
+                names.stream()
+                        .limit(MAX_FIELDS)
+                        .map(name -> new Input(name, name, source(name)))
+                        .toList(),
+                kept.keepsInputs());
+    }
+
+    private String relative(String path) {
+        String relative = path.startsWith(directory) ? path.substring(directory.length()) : path;
+        return sources.stream().anyMatch(source -> source.text().contains(" " + path)) ? path : relative;
+    }
+
+    private Source source(String variable) {
+        if (given.containsKey(variable)) {
+            return Source.GIVEN;
+        }
+        if (last.containsVariables(variable)) {
+            return form.has(UNSET + variable) ? Source.REMOVED : Source.KEPT;
+        }
+        if (reading.inputs().containsVariables(variable)) {
+            return Source.KEPT;
+        }
+        return problems().stream().anyMatch(problem -> lacksVariable(problem, variable)) ? Source.NEEDED : Source.NONE;
+    }
+}

@@ -1,0 +1,46 @@
+@import dev.muster.manager.dashboard.view.StackInputsView
+@import dev.muster.manager.dashboard.view.StackInputsView.Source
+@param StackInputsView inputs
+<div data-inputs>
+  @if(!inputs.files().isEmpty())
+    <h3 id="named-files">Files that it names</h3>
+    @for(var file : inputs.files())
+      <div class="input" id="upload.${file.id()}">
+        <label><span>${file.label()}</span> <input type="file" data-upload="${file.key()}"></label>
+        <p class="muted">
+          <i class="mark ${file.source() == Source.NEEDED ? "warn" : file.source() == Source.NONE ? "off" : "ok"}"></i>
+          ${file.status("optional")}
+          @if(file.source() == Source.GIVEN)
+            <button type="button" class="plain" data-forget="${file.key()}">Undo</button>
+          @endif
+        </p>
+      </div>
+    @endfor
+    <p class="muted" id="file-limits">Up to 5 MB together: 500 KB for a secret, 1,000 KB for a config.</p>
+  @endif
+  @if(!inputs.variables().isEmpty())
+    <h3 id="named-variables">Variables</h3>
+    @for(var variable : inputs.variables())
+      <div class="input" id="variable.${variable.id()}">
+        <label>
+          <span>${variable.label()}</span>
+          <input type="password" name="variable.${variable.key()}" autocomplete="new-password"
+                 placeholder="${variable.status("not set")}">
+        </label>
+        @if(variable.removable())
+          <label class="check muted">
+            <input type="checkbox" name="unset.${variable.key()}" value="1"
+                   aria-label="Remove the value of ${variable.label()}"> Remove the value
+          </label>
+        @endif
+      </div>
+    @endfor
+    <p class="muted" id="variable-note">
+      @if(inputs.kept())
+        The cluster keeps the values for the next deploy. Leave a field empty to use the kept one.
+      @else
+        The cluster keeps no values until all managers are upgraded.
+      @endif
+    </p>
+  @endif
+</div>
