@@ -132,14 +132,14 @@ final class EditedStack {
         return new HiddenValues(all, sources);
     }
 
-    private List<Problem> problems() {
+    private static List<Problem> problems(StackFiles.Reading reading) {
         return reading.result() instanceof StackResult.Invalid invalid ? invalid.problems() : List.of();
     }
 
     /** The problems other than a file or variable that the user has yet to give. */
     List<Problem> mistakes() {
         Set<String> variables = variableNames();
-        return problems().stream()
+        return problems(reading).stream()
                 .filter(problem -> files.asked().keySet().stream().noneMatch(path -> lacksFile(problem, path)))
                 .filter(problem -> variables.stream().noneMatch(name -> lacksVariable(problem, name)))
                 .toList();
@@ -157,9 +157,9 @@ final class EditedStack {
     /** The reading ends at the first file with a problem, and does not see a required variable that is missing. */
     private Set<String> variableNames() {
         Set<String> names = new TreeSet<>(reading.variables());
-        if (!problems().isEmpty()) {
+        if (!problems(reading).isEmpty()) {
             sources.forEach(source -> names.addAll(StackTexts.variables(source.text())));
-            problems().stream()
+            problems(reading).stream()
                     .flatMap(problem -> REQUIRED.matcher(problem.message()).results())
                     .forEach(found -> names.add(found.group(1)));
         }
@@ -175,10 +175,13 @@ final class EditedStack {
         Map<String, Source> paths = new LinkedHashMap<>(files.asked());
         Set<String> names = variableNames();
         paths.replaceAll((path, source) ->
-                problems().stream().anyMatch(problem -> lacksFile(problem, path)) ? Source.NEEDED : source);
+                problems(reading).stream().anyMatch(problem -> lacksFile(problem, path)) ? Source.NEEDED : source);
+        List<Problem> problems = new ArrayList<>(problems(reading));
         if (paths.containsValue(Source.NEEDED)) {
             var further = new NamedFiles(form, kept, true);
-            read(further).variables().stream()
+            StackFiles.Reading whole = read(further);
+            problems.addAll(problems(whole));
+            whole.variables().stream()
                     .filter(name -> !name.equals(StackLoader.PROFILES))
                     .forEach(names::add);
             further.asked().forEach(paths::putIfAbsent);
@@ -193,7 +196,7 @@ final class EditedStack {
                         .toList(),
                 names.stream()
                         .limit(MAX_FIELDS)
-                        .map(name -> new Input(name, name, source(name)))
+                        .map(name -> new Input(name, name, source(name, problems)))
                         .toList(),
                 kept.keepsInputs());
     }
@@ -203,7 +206,7 @@ final class EditedStack {
         return sources.stream().anyMatch(source -> source.text().contains(" " + path)) ? path : relative;
     }
 
-    private Source source(String variable) {
+    private Source source(String variable, List<Problem> problems) {
         if (given.containsKey(variable)) {
             return Source.GIVEN;
         }
@@ -213,6 +216,6 @@ final class EditedStack {
         if (reading.inputs().containsVariables(variable)) {
             return Source.KEPT;
         }
-        return problems().stream().anyMatch(problem -> lacksVariable(problem, variable)) ? Source.NEEDED : Source.NONE;
+        return problems.stream().anyMatch(problem -> lacksVariable(problem, variable)) ? Source.NEEDED : Source.NONE;
     }
 }

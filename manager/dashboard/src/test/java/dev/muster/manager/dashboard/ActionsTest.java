@@ -175,7 +175,7 @@ class ActionsTest {
                 .contains("The stack needs /etc/passwd.")
                 .doesNotContain("root:");
         assertThat(preview(file("services: {web: {image: nginx}}\nconfigs: {a: {file: /etc/hostname}}")))
-                .contains("the dashboard reads no files");
+                .contains("The stack needs /etc/hostname.");
     }
 
     @Test

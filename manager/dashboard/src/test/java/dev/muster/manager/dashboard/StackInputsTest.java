@@ -36,7 +36,7 @@ class StackInputsTest {
             services:
               web:
                 image: nginx
-                ports: ["80:8080"]
+                ports: [{published: 80, target: 8080, mode: host}]
                 env_file: ./web.env
                 environment: [PASSWORD=$PASSWORD]
                 secrets: [key, token]
@@ -143,7 +143,7 @@ class StackInputsTest {
         giveAll();
         assertThat(plan().changes().getLast().fields())
                 .contains(
-                        new Field("image", "", "nginx"),
+                        new Field("image", "", "nginx:latest"),
                         new Field("replicas", "", "1"),
                         new Field("ports", "", "80:8080"),
                         new Field("secrets", "", "shop_key, shop_token"),
