@@ -233,7 +233,7 @@ test("a drain says from the list what becomes of each task", async () => {
   await page.keyboard.press("Escape");
 });
 
-test("somebody is invited by a link, and chooses a password", async () => {
+test("somebody is invited by a link, chooses a password, changes it, and is signed out by an admin", async () => {
   await open("/users");
   await page.getByRole("button", { name: "Add somebody…" }).click();
   await page.getByLabel("Name").fill("eve");
@@ -246,6 +246,20 @@ test("somebody is invited by a link, and chooses a password", async () => {
   await theirs.getByLabel(/Password/).fill("battery horse correct");
   await theirs.getByRole("button", { name: "Sign in" }).click();
   await theirs.getByText("signed in as eve, role viewer").waitFor();
+
+  await theirs.goto(`${site}/account`);
+  await theirs.getByRole("button", { name: "Change password…" }).click();
+  await theirs.getByLabel("Present password").fill("battery horse correct");
+  await theirs.getByLabel("New password", { exact: true }).fill("staple horse correct");
+  await theirs.getByLabel("New password again").fill("staple horse correct");
+  await theirs.getByRole("button", { name: "Change", exact: true }).click();
+  await theirs.getByText("Your password is changed.").waitFor();
+  await theirs.reload();
+  await theirs.getByText("this one").waitFor();
+
+  await open("/users/eve");
+  await page.getByRole("button", { name: "End", exact: true }).click();
+  await theirs.getByRole("heading", { name: "Sign in to this cluster." }).waitFor();
   await other.close();
 });
 

@@ -53,7 +53,7 @@ class RemoteClientIT {
         cluster.restart(SERVER, OPTIONS);
         cluster.type(
                         1,
-                        "for role in viewer responder operator admin; do muster client create --role $role --out "
+                        "for role in viewer responder deployer operator admin; do muster client create --role $role --out "
                                 + files("$role") + " $role; done")
                 .ok();
         Eventually.within(
@@ -75,10 +75,10 @@ class RemoteClientIT {
                 .hasSize(WORKER);
         assertThat(curl("viewer", "https://" + address() + "/_ping").ok()).isEqualTo("OK");
         assertThat(curl("viewer", "https://" + address() + "/metrics").ok()).contains("muster_http_requests");
-        aResponderScalesAndRestartsOnly();
+        respondersAndDeployersChangeOnlyWhatTheyMay();
     }
 
-    private void aResponderScalesAndRestartsOnly() {
+    private void respondersAndDeployersChangeOnlyWhatTheyMay() {
         cluster.type(
                         1,
                         "muster service create -d --no-resolve-image --name idle --replicas 0 --constraint node.hostname==none -e WORD=swordfish idle")
@@ -94,6 +94,9 @@ class RemoteClientIT {
                                             .replace(" docker ", client))
                             .err())
                     .contains("changing user needs the role operator");
+            String image = "idle:" + client.strip();
+            cluster.type(1, docker("deployer", "service update -d --no-resolve-image --image " + image + " idle").replace(" docker ", client)).ok();
+            assertThat(cluster.type(1, "docker service inspect idle").ok()).contains("\"Image\": \"" + image);
         }
         assertThat(cluster.type(1, "muster service inspect idle").ok()).contains("WORD=swordfish");
         Eventually.within(
@@ -155,7 +158,7 @@ class RemoteClientIT {
                 SOON,
                 () -> assertThat(cluster.type(WORKER, "muster info 2>&1").ok())
                         .contains("(--docker-addr): that takes a manager of a swarm"));
-        cluster.type(1, "muster client rm responder operator admin").ok();
+        cluster.type(1, "muster client rm responder deployer operator admin").ok();
         cluster.restart(WORKER, "");
         cluster.restart(SERVER, "");
         new SwarmView(cluster).awaitReachable(SOON, SERVER, 1);
