@@ -236,7 +236,7 @@ test("a drain says from the list what becomes of each task", async () => {
 test("somebody is invited by a link, chooses a password, changes it, and is signed out by an admin", async () => {
   await open("/users");
   await page.getByRole("button", { name: "Add somebody…" }).click();
-  await page.getByLabel("Name").fill("eve");
+  await page.getByRole("textbox", { name: "Name" }).fill("eve");
   await page.getByRole("button", { name: "Add", exact: true }).click();
   const invitation = await page.locator("[data-link]").innerText();
   await page.keyboard.press("Escape");
@@ -254,6 +254,7 @@ test("somebody is invited by a link, chooses a password, changes it, and is sign
   await theirs.getByLabel("New password again").fill("staple horse correct");
   await theirs.getByRole("button", { name: "Change", exact: true }).click();
   await theirs.getByText("Your password is changed.").waitFor();
+  await theirs.waitForFunction(() => [...document.querySelectorAll("input")].every((one) => !/horse/.test(one.value)));
   await theirs.reload();
   await theirs.getByText("this one").waitFor();
 

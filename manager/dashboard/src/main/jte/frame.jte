@@ -77,7 +77,7 @@
     <span><kbd>j k</kbd> rows</span>
     <span><kbd>?</kbd> all keys</span>
   </p>
-  <span>signed in as <span id="user"></span>, role ${frame.role().word()}</span>
+  <span>signed in as <a id="user" href="/account" title="Your account"></a>, role ${frame.role().word()}</span>
   <fieldset class="theme" data-keep>
     <legend class="sr-only">Colours</legend>
     <label><input type="radio" name="theme" id="theme-system" checked> as the system</label>

@@ -32,10 +32,10 @@
                 @if(row.current())
                   <b>this one</b>
                 @else
-                  <form id="end-${row.who()}-${row.fields().get("began")}" data-path="${path}">
+                  !{var form = "end-" + row.who() + "-" + row.fields().get("began");}
+                  <button class="plain" form="${form}">End</button>
+                  <form id="${form}" data-path="${path}" hidden>
                     @template.fields(fields = row.fields())
-                    <button class="plain">End</button>
-                    <p class="error" role="alert" hidden></p>
                   </form>
                 @endif
               </td>

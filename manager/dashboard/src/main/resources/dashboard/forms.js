@@ -77,6 +77,12 @@ document.addEventListener('input', event => {
   confirmZero(form);
   updateCommand(form);
 });
+// A password does not stay in the page after its dialog is closed.
+document.addEventListener('close', event => {
+  for (const field of /** @type {Element} */ (event.target).querySelectorAll('input')) {
+    if (field.type === 'password') field.value = '';
+  }
+}, true);
 document.addEventListener('shown', () => document.querySelectorAll('form').forEach(updateCommand));
 
 document.addEventListener('click', async event => {

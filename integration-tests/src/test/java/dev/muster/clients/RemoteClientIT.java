@@ -95,7 +95,11 @@ class RemoteClientIT {
                             .err())
                     .contains("changing user needs the role operator");
             String image = "idle:" + client.strip();
-            cluster.type(1, docker("deployer", "service update -d --no-resolve-image --image " + image + " idle").replace(" docker ", client)).ok();
+            cluster.type(
+                            1,
+                            docker("deployer", "service update -d --no-resolve-image --image " + image + " idle")
+                                    .replace(" docker ", client))
+                    .ok();
             assertThat(cluster.type(1, "docker service inspect idle").ok()).contains("\"Image\": \"" + image);
         }
         assertThat(cluster.type(1, "muster service inspect idle").ok()).contains("WORD=swordfish");

@@ -6,11 +6,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApiClient;
 import dev.muster.api.AuditText;
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.CreateUserRequest;
 import dev.muster.api.DashboardState;
 import dev.muster.api.ListedSession;
+import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.login.SessionLists;
+import dev.muster.manager.login.SignIn;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.rpc.UserRole;
 import java.time.Duration;
@@ -166,6 +170,53 @@ class AccountTest {
         assertThat(page(ann(), "/account"))
                 .contains("None is listed", "no majority")
                 .doesNotContain("this one");
+    }
+
+    @Test
+    void nothingIsListedWhileAManagerIsOlder() {
+        var older = new ControlFixture(6);
+        var users = older.control.users();
+        users.create(CreateUserRequest.newBuilder()
+                .setName("ann")
+                .setRole("viewer")
+                .setPassword(PASSWORD)
+                .build());
+        var session = ListedSession.newBuilder().setName("ann").build();
+
+        assertThat(users.signIn(session, PASSWORD, false)).isInstanceOf(SignIn.Known.class);
+        older.control.dashboard().noteLogin(session);
+
+        assertThat(older.state().userNamed("ann").orElseThrow().getSessionsList())
+                .isEmpty();
+        assertThat(older.state().cluster().orElseThrow().getDashboard().getSessionsList())
+                .isEmpty();
+    }
+
+    @Test
+    void aDeployerChangesAnImageOnThePageThatShowedIt() {
+        var spec = ControlFixture.spec("web", "web:1");
+        spec.getTaskBuilder().getContainerBuilder().addEnv("WORD=hunter2");
+        var web = managers.control
+                .services()
+                .create(CreateServiceRequest.newBuilder().setSpec(spec).build())
+                .getService();
+        post(root, "user-role", Map.of("user", "ann", "was", "viewer", "role", "deployer"));
+        var ann = ann();
+        assertThat(page(ann, "/services/web")).contains("/do/image").doesNotContain("hunter2");
+        var form = Map.of("id", web.getId(), "version", "" + web.getMeta().getVersion(), "image", "web:2");
+
+        assertThat(post(ann, "image", form).answer()).contains("is being updated to web:2", "there is no registry");
+
+        assertThat(managers.state()
+                        .serviceNamed("web")
+                        .orElseThrow()
+                        .getSpec()
+                        .getTask()
+                        .getContainer())
+                .isEqualTo(web.getSpec().getTask().getContainer().toBuilder()
+                        .setImage("web:2")
+                        .build());
+        assertThat(post(ann, "image", form).status()).isEqualTo(409);
     }
 
     @Test

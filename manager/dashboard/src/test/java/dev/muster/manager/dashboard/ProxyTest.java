@@ -79,6 +79,15 @@ class ProxyTest {
     }
 
     @Test
+    void thePageAccountSendsPeopleToTheProxy() {
+        var request = from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff");
+        assertThat(ask(behind(proxy(PROXY, Optional.empty(), true)), "GET", "/view/account", request, "")
+                        .answer())
+                .contains("You are proxy:ann", "The proxy in front of this dashboard has signed you in")
+                .doesNotContain("own-password", "sign-ins\"");
+    }
+
+    @Test
     void aPageElsewhereCannotAskInSomebodysName() {
         Map<String, String> request = from(PROXY, "Remote-User", "ann", "Remote-Groups", "staff");
         request.remove("Muster-Key");
