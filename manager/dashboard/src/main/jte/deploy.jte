@@ -18,6 +18,18 @@
     <form id="deploy" data-path="/do/deploy" data-keep="${view.stack()} ${view.version()}" data-stack="${view.stack()}"
           data-version="${view.version()}">
       <p class="error" role="alert" hidden></p>
+      <div id="outdated" hidden>
+        <section class="section">
+          @template.heading(title = "Old draft")
+          <div class="diagnosis">
+            <i class="mark warn"></i>
+            <p>
+              <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may undo
+              that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
+            </p>
+          </div>
+        </section>
+      </div>
       <div id="plan" aria-live="polite"></div>
       <section class="section">
         <header>
@@ -26,15 +38,6 @@
         </header>
         <div class="split">
           <div class="stack">
-            <div id="outdated" hidden>
-              <div class="diagnosis">
-                <i class="mark warn"></i>
-                <p>
-                  <b>${view.stack()} was deployed or removed after you began this draft.</b> Deploying the draft may
-                  undo that. Discard it to see the stack ${view.note().isEmpty() ? "as it is" : view.note()}.
-                </p>
-              </div>
-            </div>
             <div id="draft" hidden>
               <div class="actions">
                 <span><b>This is a draft.</b> <span class="muted" data-note></span></span>

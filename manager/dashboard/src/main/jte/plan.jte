@@ -4,8 +4,8 @@
   && plan.lost().isEmpty();}
 <section class="${empty ? "sr-only" : "section"}" data-mark="${plan.mark().css()}" data-summary="${plan.sentence()}">
   @template.heading(title = "Changes")
+  <p class="sr-only">${plan.sentence()}</p>
   <div class="stack">
-    <p class="sr-only">${plan.sentence()}</p>
     @for(var variable : plan.lost())
       <div class="diagnosis" data-lost="${variable.name()}">
         <i class="mark warn"></i>

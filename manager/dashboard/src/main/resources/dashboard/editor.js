@@ -112,6 +112,8 @@ function showFiles(all) {
     return file;
   }));
   field('names').value = all.map(file => file.name).join('\n');
+  // Renews the command.
+  field('names').dispatchEvent(new Event('input', { bubbles: true }));
   number();
 }
 
@@ -181,27 +183,31 @@ function outdatePreview() {
   return ++latest;
 }
 
+/** @param {string} why */
+const noPreview = why => `<p class="error" data-mark="bad" data-summary="There is no preview.">${escaped(why)}</p>`;
+
 /** Shows what the stack files would change, and the fields for what they name. */
 async function preview() {
   const request = outdatePreview();
   const form = editor();
   const [plan, inputs] = [document.getElementById('plan'), document.getElementById('inputs')];
   if (!form || !plan || !inputs || form.querySelector('[data-preview]:disabled')) return;
-  let html = '';
+  const complete = files().every(area => area.value);
+  let html = draftOf(stack()) ? '<p hidden data-mark="warn" data-summary="Paste or choose the stack file."></p>' : '';
   try {
-    if (files().every(area => area.value)) {
+    if (complete) {
       const body = JSON.stringify(Object.fromEntries(new FormData(form)));
       const answer = await fetch('/do/preview', { method: 'POST', headers: sessionHeader(), body });
-      html = answer.ok ? await answer.text() : `<p class="error">${escaped((await answer.json()).message)}</p>`;
+      html = answer.ok ? await answer.text() : noPreview((await answer.json()).message);
     }
   } catch {
-    html = '<p class="error">No answer came. Press “Show what it changes” to try again.</p>';
+    html = noPreview('No answer came. Press “Show what it changes” to try again.');
   }
   if (request !== latest || form !== editor()) return;
   plan.innerHTML = html;
   const fresh = plan.querySelector('[data-inputs]');
   fresh?.remove();
-  if (fresh || !html) morpher.morph(inputs, fresh?.innerHTML || '', { morphStyle: 'innerHTML', ignoreActiveValue: true });
+  if (fresh || !complete) morpher.morph(inputs, fresh?.innerHTML || '', { morphStyle: 'innerHTML', ignoreActiveValue: true });
   fillInputs();
   updateSummary();
   number();
@@ -261,7 +267,7 @@ document.addEventListener('formdata', event => {
 
 document.addEventListener('input', event => {
   const input = /** @type {HTMLInputElement} */ (event.target);
-  if (!input.closest('#deploy')) return;
+  if (!input.closest('#deploy') || input.type === 'hidden') return;
   if (input.type === 'file') {
     const file = input.files?.[0];
     if (input.dataset.upload) upload(input.dataset.upload, file);

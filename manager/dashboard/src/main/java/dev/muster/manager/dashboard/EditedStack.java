@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -95,9 +96,12 @@ final class EditedStack {
         form.fields().keySet().stream()
                 .filter(field -> field.startsWith(VARIABLE) && !form.text(field).isEmpty())
                 .forEach(field -> typed.put(field.substring(VARIABLE.length()), form.text(field)));
-        Map<String, String> given = NamedFiles.uploaded(form, dotEnv)
-                .map(bytes -> envFile(bytes, typed))
-                .orElseGet(HashMap::new);
+        Optional<byte[]> file = NamedFiles.uploaded(form, dotEnv);
+        if (file.filter(bytes -> bytes.length > StackTexts.MAX_BYTES).isPresent()) {
+            throw new HttpFailure(
+                    400, ".env has more than " + StackTexts.MAX_BYTES / 1024 + " KB. Choose a smaller one.");
+        }
+        Map<String, String> given = file.map(bytes -> envFile(bytes, typed)).orElseGet(HashMap::new);
         given.putAll(typed);
         return given;
     }

@@ -138,6 +138,9 @@ public record PlanView(
                 ? "This changes nothing."
                 : "This changes " + Words.count(changes.size(), "object", "objects") + " and restarts "
                         + (restarts == 0 ? "no task." : Words.count(restarts, "task.", "tasks."));
+        if (!changes.isEmpty() && changes.stream().allMatch(Change::created)) {
+            sentence = "This creates " + Words.count(changes.size(), "object.", "objects.");
+        }
         var notes = new ArrayList<>(warnings);
         notes.addAll(response.getWarningsList());
         List<String> needed =
