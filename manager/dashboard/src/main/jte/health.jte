@@ -5,14 +5,23 @@
 @param Frame frame
 @param HealthView view
 !{var may = frame.may(UserRole.ADMIN);}
+!{var lags = view.managers().stream().anyMatch(manager -> !manager.lag().isEmpty());}
 @template.frame(frame = frame, content = @`
   <section class="section">
-    @template.heading(title = "Managers")
+    <header>
+      <h2>Managers</h2>
+      @if(view.leader().isPresent())
+        <p><a href="${view.leader().get().address()}/health">The leader</a> shows how far each is behind.</p>
+      @endif
+    </header>
     <table class="responsive">
       <thead>
         <tr>
           <th>Name</th>
           <th>State</th>
+          @if(lags)
+            <th>Log</th>
+          @endif
           <th>Address</th>
           <th>Version</th>
           <th class="num">Disk</th>
@@ -23,6 +32,9 @@
           <tr>
             <th scope="row"><a href="/nodes/${manager.id()}">${manager.name()}</a></th>
             <td>@template.status(mark = manager.mark(), text = manager.status())</td>
+            @if(lags)
+              <td data-label="Log">${manager.lag()}</td>
+            @endif
             <td class="mono secondary">${manager.address()}</td>
             <td class="secondary">${manager.version()}</td>
             <td class="num usage" data-label="Disk">@template.usage(meter = manager.disk())</td>
@@ -30,6 +42,16 @@
         @endfor
       </tbody>
     </table>
+  </section>
+  <section class="section">
+    @template.heading(title = "State", note = "what the managers store, without the data in volumes")
+    <div class="stack">
+      <div class="diagnosis"><i class="mark ${view.size().mark().css()}"></i><p>${view.size().text()}</p></div>
+      <div class="diagnosis"><i class="mark ${view.backup().mark().css()}"></i><p>${view.backup().text()}</p></div>
+      @if(view.backup().mark().isTrouble())
+        @template.command(text = "muster swarm backup cluster.backup")
+      @endif
+    </div>
   </section>
   <section class="section">
     @template.heading(title = "Join tokens", note = "one for workers, and one for managers")

@@ -1,3 +1,4 @@
+@import dev.muster.api.ClusterName
 @import dev.muster.manager.dashboard.view.HealthView
 @param HealthView view
 @template.dialog(
@@ -34,13 +35,16 @@
   id = "settings",
   path = "/do/settings",
   title = "Settings of the cluster",
-  command = "muster swarm update --task-history-limit {history} --dispatcher-heartbeat {heartbeat}"
+  command = "muster swarm update {cluster?--name $:--name ''} --task-history-limit {history}"
+    + " --dispatcher-heartbeat {heartbeat}"
     + " --cert-expiry {expiry} --snapshot-interval {interval} --max-snapshots {snapshots}"
     + " {authorities?--external-ca protocol=cfssl,url=$}",
   button = "Save",
   fields = view.fields(),
   content = @`
     <div class="pairs">
+      <label for="cluster">Name, shown at the top of each page</label>
+      <input id="cluster" name="cluster" value="${view.settings().name()}" maxlength="${ClusterName.MAX_LENGTH}">
       <label for="history">Ended tasks to keep of each slot</label>
       <input id="history" name="history" value="${view.settings().history()}" inputmode="numeric" required>
       <label for="heartbeat">How often nodes report</label>

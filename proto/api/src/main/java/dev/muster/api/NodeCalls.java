@@ -56,6 +56,11 @@ public final class NodeCalls {
                 BackupResponse.parser());
     }
 
+    /** Records that a backup is complete. Only the client knows whether it could write the file. */
+    public static Call<ConfirmBackupRequest, ConfirmBackupResponse> confirmBackup() {
+        return call("ConfirmBackup", ADMIN, OBJECT, ConfirmBackupRequest.parser(), ConfirmBackupResponse.parser());
+    }
+
     /** Makes this node, which is in no cluster, the only manager of the cluster in the backup file. */
     public static Call<RestoreRequest, RestoreResponse> restore() {
         return call("Restore", ADMIN, OBJECT, RestoreRequest.parser(), RestoreResponse.parser());

@@ -1,5 +1,6 @@
 package dev.muster.cli.swarm;
 
+import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
 import dev.muster.cli.flag.Arguments;
@@ -14,6 +15,7 @@ final class ClusterFlags {
         return flags.duration("cert-expiry", "2160h0m0s", "How long the nodes' certificates are valid")
                 .duration("dispatcher-heartbeat", "5s", "How often nodes report")
                 .count("max-snapshots", "0", "Number of old Raft snapshots to keep")
+                .text("name", "string", "", "Name of the cluster, which the dashboard shows")
                 .count("snapshot-interval", "10000", "Log entries between Raft snapshots")
                 .integer("task-history-limit", "5", "Number of tasks to keep for each slot");
     }
@@ -34,6 +36,9 @@ final class ClusterFlags {
         }
         if (flags.has("max-snapshots")) {
             spec.setKeepOldSnapshots(flags.number("max-snapshots"));
+        }
+        if (flags.has("name")) {
+            ClusterName.set(spec, flags.text("name"));
         }
         if (flags.has("snapshot-interval")) {
             spec.setSnapshotInterval(flags.number("snapshot-interval"));

@@ -1,10 +1,13 @@
 package dev.muster.cli.swarm;
 
 import dev.muster.api.BackupRequest;
+import dev.muster.api.ConfirmBackupRequest;
 import dev.muster.api.NodeCalls;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.transport.DaemonFailure;
+import dev.muster.cli.transport.UnreachableFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -38,6 +41,7 @@ final class SwarmBackup {
             if (invocation.console().out().checkError()) {
                 throw new CommandFailure("the backup is incomplete: cannot write to standard output");
             }
+            confirm(invocation);
             return 0;
         }
         Path file = Path.of(name);
@@ -45,6 +49,7 @@ final class SwarmBackup {
         try {
             long bytes = write(invocation, unfinished);
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            confirm(invocation);
             if (!invocation.is("quiet")) {
                 invocation.print(file + ": " + ByteProgress.megabytes(bytes)
                         + ". Anyone who has this file controls the cluster, its secrets"
@@ -57,6 +62,20 @@ final class SwarmBackup {
             throw new CommandFailure("cannot write " + file + ": " + failure.getCause());
         } finally {
             delete(unfinished);
+        }
+    }
+
+    /** The backup is good whether or not the cluster records it. An older daemon does not have the call. */
+    private static void confirm(Invocation invocation) {
+        try {
+            invocation.daemon().call(NodeCalls.confirmBackup(), ConfirmBackupRequest.getDefaultInstance());
+        } catch (DaemonFailure | UnreachableFailure failure) {
+            if (!(failure instanceof DaemonFailure refused
+                    && (refused.isNotFound() || refused.code().equals("unimplemented")))) {
+                invocation
+                        .console()
+                        .warn("The backup is complete, but the dashboard may not show it: " + failure.getMessage());
+            }
         }
     }
 

@@ -58,6 +58,7 @@ final class ApiRoutes {
                 .unary(NodeCalls.leave(), node::leave)
                 .unary(NodeCalls.unlock(), node::unlock)
                 .serverStreaming(NodeCalls.backup(), (_, _, responses) -> node.backup(responses))
+                .unary(NodeCalls.confirmBackup(), _ -> node.confirmBackup())
                 .unary(NodeCalls.restore(), node::restore)
                 .clientStreaming(NodeCalls.restoreUpload(), node::restoreUpload)
                 .unary(NodeCalls.nodeInfo(), _ -> node.nodeInfo())

@@ -111,7 +111,8 @@ final class DashboardListener implements AutoCloseable {
                 absence.map(MissingQuorum::answering).orElse(0),
                 absence.map(MissingQuorum::all).orElse(0),
                 absence.map(MissingQuorum::silent).orElse(Set.of()),
-                absence.map(MissingQuorum::text).orElse(""));
+                absence.map(MissingQuorum::text).orElse(""),
+                manager.lags());
     }
 
     /** The port is open when this returns. A failure leaves nothing behind. */

@@ -1,6 +1,7 @@
 package dev.muster.node.api;
 
 import dev.muster.api.BackupResponse;
+import dev.muster.api.ConfirmBackupResponse;
 import dev.muster.api.InitRequest;
 import dev.muster.api.InitResponse;
 import dev.muster.api.JoinRequest;
@@ -177,6 +178,13 @@ final class NodeControl {
         part.control();
         ClusterBackups.send(
                 part.manager().orElseThrow(() -> ControlFailure.unavailable(SwarmMessages.PREPARING)), responses);
+    }
+
+    ConfirmBackupResponse confirmBackup() {
+        part.control()
+                .clusters()
+                .recordBackup(host.facts().hostname(), host.sources().clock().instant());
+        return ConfirmBackupResponse.getDefaultInstance();
     }
 
     RestoreResponse restore(RestoreRequest request) {

@@ -56,9 +56,11 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The manager half of a node, put together: a member of the Raft group, the gRPC server for agents and managers, and,
@@ -266,6 +268,12 @@ public final class ManagerNode implements AutoCloseable {
     /** Every manager and how its gRPC is reached, this one too. */
     public List<Peer> managers() {
         return known.all();
+    }
+
+    /** How many committed entries the log of each other manager lacks, by Raft member id; empty unless this one leads. */
+    public Map<String, Long> lags() {
+        return raft.group().lags().entrySet().stream()
+                .collect(Collectors.toMap(lag -> lag.getKey().text(), Map.Entry::getValue));
     }
 
     /** Why no manager leads and what to do, as checked seconds ago; empty if there is a leader or will be one. */

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard;
 
 import dev.muster.api.AuditSubject;
 import dev.muster.api.Cluster;
+import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Durations;
@@ -111,6 +112,7 @@ record ClusterActions(Calls calls) {
                 .setSnapshotInterval(form.number("interval"))
                 .setKeepOldSnapshots(form.number("snapshots"))
                 .clearExternalCas();
+        form.optional("cluster").ifPresent(name -> ClusterName.set(spec, name));
         form.text("authorities")
                 .lines()
                 .map(String::strip)

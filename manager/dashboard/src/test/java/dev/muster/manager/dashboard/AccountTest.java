@@ -165,7 +165,8 @@ class AccountTest {
 
     @Test
     void aSignInWithoutAMajorityWorksAndIsNotListed() {
-        managers.contact = new Freshness.Contact("n1", Optional.of(managers.now), 1, 3, Set.of(), "no majority");
+        managers.contact =
+                new Freshness.Contact("n1", Optional.of(managers.now), 1, 3, Set.of(), "no majority", Map.of());
 
         assertThat(page(ann(), "/account"))
                 .contains("None is listed", "no majority")

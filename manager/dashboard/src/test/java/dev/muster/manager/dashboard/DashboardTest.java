@@ -234,8 +234,8 @@ class DashboardTest {
                         .setRole("viewer")
                         .setPassword("correct horse battery")
                         .build());
-        cut.contact =
-                new Freshness.Contact("n1", Optional.of(cut.now), 1, 3, Set.of(), "2 of 3 managers do not answer");
+        cut.contact = new Freshness.Contact(
+                "n1", Optional.of(cut.now), 1, 3, Set.of(), "2 of 3 managers do not answer", Map.of());
         long version = cut.state().version();
         Dashboard alone = cut.manager();
         var login = Managers.ask(

@@ -215,7 +215,7 @@ class ObjectActionsTest {
         assertThat(post("settings", form)).contains("This changes nothing");
         assertThat(state().cluster().orElseThrow().getSpec().getTaskHistoryLimit())
                 .isEqualTo(9);
-        assertThat(getPage("/health")).contains("value=\"720h0m0s\"");
+        assertThat(getPage("/health")).contains("value=\"720h\"");
 
         ask(new AskedExchange(
                 "POST",
@@ -227,6 +227,25 @@ class ObjectActionsTest {
         form.put("version", cluster("", "").get("version"));
         form.put("expiry", "soon");
         assertThatThrownBy(() -> post("settings", form)).hasMessageContaining("invalid duration");
+    }
+
+    @Test
+    void aClusterShowsItsIdUntilItHasAName() {
+        assertThat(getPage("/health"))
+                .contains("· Muster c", "valid for 90 days")
+                .doesNotContain("0m0s");
+        var form = new HashMap<>(cluster("cluster", "<b>shop"));
+        form.putAll(Map.of("history", "5", "heartbeat", "5s", "expiry", "2160h", "interval", "10000"));
+        form.putAll(Map.of("snapshots", "0", "authorities", ""));
+        post("settings", form);
+        assertThat(getPage("/health")).contains("&lt;b&gt;shop").doesNotContain("Muster c");
+        assertThat(state().cluster().orElseThrow().getSpec().getAnnotations().getName())
+                .isEqualTo("default");
+        form.putAll(cluster("cluster", "x".repeat(41)));
+        assertThatThrownBy(() -> post("settings", form)).hasMessageContaining("at most 40 characters");
+        form.putAll(cluster("cluster", ""));
+        post("settings", form);
+        assertThat(getPage("/health")).contains("· Muster c");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.node;
 
+import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.Subnet;
@@ -31,6 +32,11 @@ public final class ClusterSpecCheck {
         var name = wanted.getAnnotations().getName();
         if (!name.isEmpty() && !name.equals(ClusterSettings.NAME)) {
             throw ControlFailure.invalid("modification of cluster name is not allowed");
+        }
+        var shown = ClusterName.of(wanted);
+        if (shown.length() > ClusterName.MAX_LENGTH || shown.chars().anyMatch(Character::isISOControl)) {
+            throw ControlFailure.invalid(
+                    "the name of a cluster is one line of at most " + ClusterName.MAX_LENGTH + " characters");
         }
         if (Durations.duration(wanted.getHeartbeatPeriod()).isNegative()) {
             throw ControlFailure.invalid("heartbeat time period cannot be a negative duration");

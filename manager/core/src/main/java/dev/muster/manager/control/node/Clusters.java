@@ -1,11 +1,14 @@
 package dev.muster.manager.control.node;
 
+import dev.muster.api.Actor;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.GetClusterRequest;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetUnlockKeyRequest;
 import dev.muster.api.GetUnlockKeyResponse;
+import dev.muster.api.LastBackup;
+import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateClusterRequest;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.manager.control.request.ControlFailure;
@@ -16,10 +19,12 @@ import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.trust.RootUpdate;
 import dev.muster.manager.trust.TrustFailure;
+import dev.muster.manager.write.CurrentActor;
 import dev.muster.pki.JoinToken;
 import dev.muster.pki.TrustRoots;
 import dev.muster.pki.UnlockKey;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The cluster itself: its settings and join tokens. */
@@ -69,6 +74,18 @@ public final class Clusters {
             }
         }
         throw ControlFailure.unavailable("the cluster's root certificate is being changed: try again in a moment");
+    }
+
+    /** Records that the current actor has made a backup on a manager. */
+    public void recordBackup(String manager, Instant at) {
+        var backup = LastBackup.newBuilder()
+                .setAt(Timestamps.of(at))
+                .setUser(CurrentActor.current().map(Actor::getName).orElse(""))
+                .setManager(manager);
+        transactions.commit(
+                "ConfirmBackup",
+                (state, changes) -> changes.update(
+                        Lookup.cluster(state).toBuilder().setLastBackup(backup).build()));
     }
 
     /** Turns autolock on. A cluster that is locked keeps its key. */

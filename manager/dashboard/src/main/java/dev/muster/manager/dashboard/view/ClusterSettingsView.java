@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.ClusterName;
 import dev.muster.api.ClusterSpec;
 import dev.muster.api.ExternalCa;
 import dev.muster.manager.settings.ClusterSettings;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
  * @param authorities the addresses of the external certificate authorities, one per line
  */
 public record ClusterSettingsView(
+        String name,
         long history,
         String heartbeat,
         String expiry,
@@ -24,9 +26,10 @@ public record ClusterSettingsView(
 
     public static ClusterSettingsView of(ClusterSpec spec) {
         return new ClusterSettingsView(
+                ClusterName.of(spec),
                 spec.hasTaskHistoryLimit() ? spec.getTaskHistoryLimit() : TASK_HISTORY,
-                GoDuration.format(ClusterSettings.heartbeatPeriod(spec)),
-                GoDuration.format(ClusterSettings.certificateLifetime(spec)),
+                Words.shortDuration(GoDuration.format(ClusterSettings.heartbeatPeriod(spec))),
+                Words.shortDuration(GoDuration.format(ClusterSettings.certificateLifetime(spec))),
                 spec.getSnapshotInterval() == 0 ? ClusterSettings.SNAPSHOT_INTERVAL : spec.getSnapshotInterval(),
                 spec.getKeepOldSnapshots(),
                 spec.getAutolock(),
@@ -36,6 +39,8 @@ public record ClusterSettingsView(
     /** The settings as form fields. */
     public Map<String, String> fields() {
         return Map.of(
+                "cluster",
+                name,
                 "history",
                 Long.toString(history),
                 "heartbeat",

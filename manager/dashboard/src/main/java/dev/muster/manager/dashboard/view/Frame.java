@@ -1,5 +1,7 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Cluster;
+import dev.muster.api.ClusterName;
 import dev.muster.manager.control.user.MetricsTokens;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
@@ -36,10 +38,7 @@ public record Frame(
             PageModel model, String page, String host, UserRole role, Summary summary, Freshness freshness) {
         ClusterState state = model.state();
         Instant now = model.now();
-        String name = state.cluster()
-                .map(cluster -> cluster.getSpec().getAnnotations().getName())
-                .filter(text -> !text.isEmpty() && !text.equals("default"))
-                .orElse("Muster");
+        String name = state.cluster().map(Frame::name).orElse("Muster");
         return new Frame(
                 name,
                 page,
@@ -59,6 +58,16 @@ public record Frame(
                                 page.isEmpty() || page.equals("health") ? outage : dated(summary, freshness, now))
                         .orElse(summary),
                 freshness);
+    }
+
+    /** A cluster without a name is told from others by the beginning of its id. */
+    private static String name(Cluster cluster) {
+        String name = ClusterName.of(cluster.getSpec());
+        return name.isEmpty()
+                ? "Muster "
+                        + cluster.getId()
+                                .substring(0, Math.min(5, cluster.getId().length()))
+                : name;
     }
 
     /** Old data must not read as good news of the present. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,9 +34,16 @@ public record Freshness(Mark mark, String sentence, String more, boolean readOnl
      *     are 0
      * @param silent the Raft member ids of those that then do not answer
      * @param outage why there are too few, and what to do; empty if there are enough
+     * @param lags how many log entries each other manager lacks, by Raft member id; empty unless this one leads
      */
     public record Contact(
-            String node, Optional<Instant> leaderless, int answering, int all, Set<String> silent, String outage) {}
+            String node,
+            Optional<Instant> leaderless,
+            int answering,
+            int all,
+            Set<String> silent,
+            String outage,
+            Map<String, Long> lags) {}
 
     public static Freshness of(ClusterState state, Contact contact, Instant now) {
         List<Peer> others = others(state, contact.node());

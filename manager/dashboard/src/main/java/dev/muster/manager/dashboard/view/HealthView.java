@@ -6,6 +6,7 @@ import dev.muster.api.Reachability;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.settings.ClusterSettings;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.StateBounds;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
 import java.util.ArrayList;
@@ -13,16 +14,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The health page: whether the cluster will survive the next failure. Pure.
  *
+ * @param size of the state, and how large it may become
+ * @param leader the dashboard of the leader, if another manager leads: only it knows how far the others are behind
  * @param certificates the root and node certificates that expire first
  * @param fields that each form sends: which version of the cluster's settings was shown
  */
 public record HealthView(
         Summary summary,
         List<Manager> managers,
+        Optional<Freshness.Peer> leader,
+        Size size,
+        BackupView backup,
         List<Certificate> certificates,
         List<Fact> facts,
         ClusterSettingsView settings,
@@ -30,9 +37,14 @@ public record HealthView(
         implements PageView {
     private static final int MAX_CERTIFICATES = 4;
 
+    /** The page warns when less than this fraction of the state's limit is left for users. */
+    private static final int NEARLY_FULL = 10;
+
     /** A manager, and the disk that its log needs. */
     public record Manager(
-            String id, String name, Mark mark, String status, String address, String version, Meter disk) {}
+            String id, String name, Mark mark, String status, String lag, String address, String version, Meter disk) {}
+
+    public record Size(Mark mark, String text) {}
 
     public record Certificate(String name, Mark mark, Age end) {}
 
@@ -48,6 +60,13 @@ public record HealthView(
         return new HealthView(
                 summary(state),
                 managers,
+                state.managers().values().stream()
+                        .filter(node -> node.getManagerStatus().getLeader() && !freshness.readOnly())
+                        .flatMap(node -> freshness.others().stream()
+                                .filter(peer -> peer.name().equals(Nodes.name(node))))
+                        .findFirst(),
+                size(state),
+                BackupView.of(model, cluster),
                 certificates(model, cluster),
                 facts(cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
                 ClusterSettingsView.of(ClusterSettings.inForce(cluster)),
@@ -74,15 +93,37 @@ public record HealthView(
                 : answers(node);
         String status = freshness.readOnly()
                 ? "answers, without a leader"
-                : node.getManagerStatus().getLeader() ? "leads" : "follows";
+                : node.getManagerStatus().getLeader() ? "leader" : "follower";
         return new Manager(
                 node.getId(),
                 Nodes.name(node),
                 !answers ? Mark.BAD : freshness.readOnly() ? Mark.WARN : Mark.OK,
                 answers ? status : "does not answer",
+                lag(freshness.contact().lags().get(node.getManagerStatus().getRaftMemberId())),
                 node.getManagerStatus().getAddress(),
                 node.getDescription().getEngineVersion(),
                 Meter.of(model.state(), model.usage(), node).disk());
+    }
+
+    private static String lag(@Nullable Long entries) {
+        if (entries == null) {
+            return "";
+        }
+        return entries == 0 ? "up to date" : Words.count(entries, "entry behind", "entries behind");
+    }
+
+    private static Size size(ClusterState state) {
+        String takes = "The state takes " + Words.bytes(state.heapBytes());
+        var limit = StateBounds.limit(state);
+        if (limit.isEmpty()) {
+            return new Size(Mark.OK, takes + ".");
+        }
+        String text = takes + " of the " + Words.bytes(limit.getAsLong()) + " that the managers can hold.";
+        return StateBounds.room(state) > limit.getAsLong() / NEARLY_FULL
+                ? new Size(Mark.OK, text)
+                : new Size(
+                        Mark.WARN,
+                        text + " Remove configs, secrets or services, or give the managers a larger MUSTER_HEAP.");
     }
 
     private static List<Certificate> certificates(PageModel model, Cluster cluster) {
@@ -138,14 +179,18 @@ public record HealthView(
 
     private static List<Fact> facts(Cluster cluster, ClusterSettingsView settings) {
         return List.of(
-                new Fact("cluster", cluster.getId()),
+                new Fact("name", settings.name().isEmpty() ? "none" : settings.name()),
+                new Fact("id", cluster.getId()),
                 new Fact("feature level", Integer.toString(cluster.getFeatureLevel())),
                 new Fact(
                         "managers locked",
                         settings.autolock() ? "yes: after a restart a manager needs the unlock key" : "no"),
                 new Fact("history", settings.history() + " ended tasks of each slot"),
-                new Fact("nodes report", "every " + settings.heartbeat()),
-                new Fact("certificates", "of nodes are valid for " + settings.expiry()),
+                new Fact("nodes report", "every " + Words.duration(ClusterSettings.heartbeatPeriod(cluster.getSpec()))),
+                new Fact(
+                        "certificates",
+                        "of nodes are valid for "
+                                + Words.duration(ClusterSettings.certificateLifetime(cluster.getSpec()))),
                 new Fact("snapshots", "every " + settings.interval() + " log entries"));
     }
 }

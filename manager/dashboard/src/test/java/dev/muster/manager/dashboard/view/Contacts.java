@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -8,6 +9,6 @@ public final class Contacts {
     private Contacts() {}
 
     public static Freshness.Contact withLeader(String node) {
-        return new Freshness.Contact(node, Optional.empty(), 0, 0, Set.of(), "");
+        return new Freshness.Contact(node, Optional.empty(), 0, 0, Set.of(), "", Map.of());
     }
 }

@@ -10,6 +10,7 @@ import dev.muster.manager.usage.UsageView;
 import dev.muster.rpc.UserRole;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -34,8 +35,8 @@ class FreshnessTest {
     }
 
     private Freshness freshness(int secondsWithoutLeader, int answering, String outage) {
-        var contact =
-                new Contact("a", Optional.of(SINCE), answering, outage.isEmpty() ? 0 : 3, Set.of("m-b", "m-c"), outage);
+        var contact = new Contact(
+                "a", Optional.of(SINCE), answering, outage.isEmpty() ? 0 : 3, Set.of("m-b", "m-c"), outage, Map.of());
         return Freshness.of(cluster.state(), contact, SINCE.plus(Duration.ofSeconds(secondsWithoutLeader)));
     }
 
