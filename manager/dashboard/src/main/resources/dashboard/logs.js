@@ -6,13 +6,15 @@ const LANES = 8;
 const GAP_SECONDS = 10;
 const DAY_SECONDS = 86400;
 const RETRY_MS = 2000;
+/** An election is over within this number of attempts. */
+const QUIET_RETRIES = 5;
 const NEAR_BEGIN_PX = 200;
 const NEAR_END_PX = 40;
 
 /**
  * A line, or something about the lines. A piece of text has its classes, and whether the search has found it.
  * @typedef {{ place?: string, time?: string, who?: string, text?: [string, string, number][], error?: boolean, near?: boolean,
- *   end?: string, warning?: string, left?: number, older?: boolean }} Line
+ *   apart?: boolean, end?: string, warning?: string, interrupted?: string, left?: number, older?: boolean }} Line
  */
 
 /** @type {Map<string, AbortController>} */
@@ -30,6 +32,7 @@ const log = {
   older: false,
   newer: false,
   read: false,
+  interruptions: 0,
   /** @type {string[]} */
   tasks: [],
   /** @type {Set<string>} */
@@ -68,6 +71,7 @@ function row(line, lanes) {
   item.append(text);
   item.className = `${line.error ? 'err' : ''} ${line.near || line.end ? 'context' : ''}`.trim();
   item.dataset.place = line.place;
+  item.toggleAttribute('data-apart', !!line.apart);
   if (line.end) item.dataset.end = line.who;
   return item;
 }
@@ -84,7 +88,8 @@ function later(gap) {
 }
 
 /**
- * Inserts a separator before a line: always for a new day, and in search results also for a gap of some seconds.
+ * Inserts a separator before a line: always for a new day, and in search results also for skipped lines and for a gap
+ * of some seconds.
  * @param {Element | null} item
  */
 function separate(item) {
@@ -96,6 +101,7 @@ function separate(item) {
   const gap = above ? seconds(item) - seconds(above) : 0;
   if (day !== dayAbove) item.before(element('li', new Date(seconds(item) * 1000).toISOString().slice(0, 10), 'separator'));
   else if (words() && gap >= GAP_SECONDS) item.before(element('li', later(gap), 'separator'));
+  else if (above && item.hasAttribute('data-apart')) item.before(element('li', 'lines without a match', 'separator'));
 }
 
 /**
@@ -169,8 +175,9 @@ function updateSummary() {
  * Shows the lines that existed when reading began.
  * @param {HTMLElement} list
  * @param {Line[]} lines
+ * @param {Set<string>} warnings
  */
-function begin(list, lines) {
+function begin(list, lines, warnings) {
   const lanes = list.id === 'log';
   if (lanes) {
     const tasks = new Set(lines.map(line => line.who || ''));
@@ -181,7 +188,7 @@ function begin(list, lines) {
   const page = document.createDocumentFragment();
   for (const line of lines) put(page, row(line, lanes));
   list.replaceChildren(page);
-  if (!lanes && !lines.length) list.textContent = 'It said nothing.';
+  if (!lanes && lines.every(line => line.end)) list.textContent = warnings.size ? `Its log cannot be read: ${[...warnings].join(', ')}.` : 'Its log is empty.';
 }
 
 /**
@@ -233,11 +240,17 @@ async function read(list, address, signal) {
   await lines(await fetch(address, { signal, headers: key() }), all => {
     if (signal.aborted) return;
     for (const line of all) {
+      if (line.interrupted) {
+        if (list.id === 'log' && ++log.interruptions >= QUIET_RETRIES) log.warnings.add('the managers have no leader');
+        updateSummary();
+        // The lines that are shown stay until the next reader replaces them.
+        throw new Error(line.interrupted);
+      }
       if (line.warning) warnings.add(line.warning);
       else if (line.older !== undefined) {
-        begin(list, page || []);
+        begin(list, page || [], warnings);
         page = undefined;
-        if (list.id === 'log') Object.assign(log, { older: line.older, newer: false, read: true });
+        if (list.id === 'log') Object.assign(log, { older: line.older, newer: false, read: true, interruptions: 0 });
       } else if (line.left) {
         const note = element('li', `${line.left.toLocaleString('en')} lines left out`, 'separator');
         note.dataset.place = `${placeOf(list.lastElementChild)}~`;
@@ -262,6 +275,7 @@ async function readOlder() {
   try {
     const before = `${address.replace('follow=1&', '')}&before=${encodeURIComponent(oldest)}`;
     await lines(await fetch(before, { headers: key() }), all => page.push(...all));
+    if (page.some(line => line.interrupted)) return;
     if (address !== log.address || placeOf(list.querySelector(':scope > [data-place]')) !== oldest) return;
     const older = document.createDocumentFragment();
     const height = list.scrollHeight;

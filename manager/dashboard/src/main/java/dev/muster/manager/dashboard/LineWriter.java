@@ -61,6 +61,9 @@ final class LineWriter {
         if (message.getNear()) {
             line.put("near", true);
         }
+        if (message.getApart()) {
+            line.put("apart", true);
+        }
         write(line);
     }
 

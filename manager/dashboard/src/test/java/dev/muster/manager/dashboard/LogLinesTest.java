@@ -148,6 +148,20 @@ class LogLinesTest {
 
     /** Many have the same time. */
     @Test
+    void aGapInASearchIsMarkedAndAChangeOfLeaderIsNoWarning() throws IOException {
+        written.add(line("t1", 1, 1, "hit"));
+        written.add(line("t1", 2, 9, "hit").toBuilder().setApart(true).build());
+        live.add(ServiceLogsResponse.newBuilder().setWarning("node elm is down").build());
+        live.add(ServiceLogsResponse.newBuilder()
+                .setWarning("the manager lost its leadership")
+                .build());
+        assertThat(ask("q=hit&follow=1"))
+                .containsOnlyOnce("\"apart\":true")
+                .contains(
+                        "{\"warning\":\"node elm is down\"}", "{\"interrupted\":\"the manager lost its leadership\"}");
+    }
+
+    @Test
     void pageByPageEveryLineOfAllTasksComesOnceAndInOrder() throws IOException {
         for (int i = 0; i < 400; i++) {
             written.add(line("task" + random.nextInt(TASKS), i / 20, i, "line " + i));
