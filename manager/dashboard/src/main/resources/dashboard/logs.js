@@ -317,6 +317,7 @@ function follow() {
     readers.set(address, reader);
     const again = () => {
       if (reader.signal.aborted) return;
+      reader.abort();
       readers.delete(address);
       setTimeout(follow, RETRY_MS);
     };
