@@ -100,6 +100,19 @@ class StackTest {
     }
 
     @Test
+    void deploySendsOnlyTheVariablesInUseAndWarnsIfTheyAreTooLargeToKeep() throws IOException {
+        aManager();
+        String file = "services: {web: {image: 'nginx:$TAG', env_file: web.env}}";
+        Files.writeString(directory.resolve("web.env"), "A=1");
+        run("stack deploy -c - s", file);
+        assertThat(daemon.sent(ControlCalls.applyStack()).getInputs().getVariablesMap())
+                .isEqualTo(Map.of("TAG", "2"));
+
+        Files.writeString(directory.resolve("web.env"), "# a comment\n".repeat(30_000));
+        assertThat(run("stack deploy -c - s", file).err()).contains("more than 256 KB, so the cluster does not keep");
+    }
+
+    @Test
     void deployReadsStandardInputAndWaitsIfTold() {
         aManager();
         daemon.on(

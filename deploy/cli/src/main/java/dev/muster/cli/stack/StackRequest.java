@@ -62,8 +62,15 @@ record StackRequest(ApplyStackRequest request, Places places) {
                 .setPrune(invocation.is("prune"))
                 .setResolveImage(resolve)
                 .setVariables(StackVariables.newBuilder().addAllNames(parsed.set()))
-                .setInputs(reading.inputs())
                 .addAllFiles(StackTexts.kept(files.sources()));
+        if (StackTexts.fits(reading.inputs())) {
+            request.setInputs(reading.inputs());
+        } else {
+            invocation
+                    .console()
+                    .warn("the stack's variables, env files and included files have more than "
+                            + StackTexts.MAX_BYTES / 1024 + " KB, so the cluster does not keep them for the dashboard");
+        }
         if (invocation.is("with-registry-auth")) {
             request.putAllRegistryAuths(auths(invocation, parsed.specs()));
         }

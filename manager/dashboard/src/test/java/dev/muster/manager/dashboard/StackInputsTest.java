@@ -280,7 +280,7 @@ class StackInputsTest {
     }
 
     @Test
-    void whatIsTooLargeIsRefusedWithItsLimit() {
+    void aTooLargeFileOrValueIsRefusedWithItsLimit() {
         giveAll();
         upload("/key.bin", new byte[600_000]);
         assertThat(plan().notes().toString()).contains("shop_key", "512000");

@@ -17,7 +17,6 @@ import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.stack.StackTexts;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,10 +58,6 @@ public final class Stacks {
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
-        if (!StackTexts.fits(request.getInputs())) {
-            response.addWarnings("the stack's variables, env files and included files have more than "
-                    + StackTexts.MAX_BYTES / 1024 + " KB, so the cluster does not keep them for the dashboard");
-        }
         if (request.getDryRun()) {
             response.setPlanId(
                     PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions(), decided.services()));

@@ -84,10 +84,7 @@ class StackRecordsTest {
         assertThat(record().getInputs()).isEqualTo(inputs.build());
 
         inputs.putVariables("B", "x".repeat(StackTexts.MAX_BYTES));
-        var answer = fixture.control
-                .stacks()
-                .apply(deploy().addFiles(FILE).setInputs(inputs).build());
-        assertThat(answer.getWarningsList()).singleElement().asString().contains("does not keep them");
+        apply("ann", deploy().addFiles(FILE).setInputs(inputs));
         assertThat(record().hasInputs()).isFalse();
     }
 
