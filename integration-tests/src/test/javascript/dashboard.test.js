@@ -61,6 +61,10 @@ test("the overview says what is wrong, and why", async () => {
   await open("/");
   await page.getByText("node.labels.disk==ssd").waitFor();
   await page.getByText("exit code 1").first().waitFor();
+  await page.locator(".last-line").getByText("PAYMENTS_URL is not set").waitFor();
+  await page.getByRole("button", { name: "Label a node…" }).click();
+  await page.getByRole("dialog", { name: "label disk=ssd" }).getByRole("button", { name: "node-1" }).waitFor();
+  await page.keyboard.press("Escape");
   assert.match(await page.locator("h1").innerText(), /2 services are short of tasks/);
 });
 

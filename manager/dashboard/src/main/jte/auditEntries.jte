@@ -7,7 +7,7 @@
       <th>Time</th>
       <th>Who</th>
       <th>From</th>
-      <th>Did</th>
+      <th>Action</th>
       <th>To</th>
       <th>Result</th>
     </tr>

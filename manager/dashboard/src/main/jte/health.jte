@@ -72,8 +72,8 @@
       <table class="responsive">
         <thead>
           <tr>
-            <th>Of</th>
-            <th>Ends in</th>
+            <th>Certificate</th>
+            <th>Expires in</th>
             <th class="num">On</th>
           </tr>
         </thead>

@@ -75,7 +75,7 @@
             <th><span class="sr-only">Resource</span></th>
             <th class="num">In use</th>
             <th class="num">Reserved</th>
-            <th class="num">In all</th>
+            <th class="num">Total</th>
           </tr>
         </thead>
         <tbody>
@@ -84,14 +84,14 @@
               <th scope="row">${resource.name()}</th>
               <td class="num usage" data-label="In use">@template.usage(meter = resource.meter())</td>
               <td class="num" data-label="Reserved">${resource.reserved()}</td>
-              <td class="num" data-label="In all">${resource.all()}</td>
+              <td class="num" data-label="Total">${resource.all()}</td>
             </tr>
           @endfor
         </tbody>
       </table>
     </section>
     <section class="section">
-      @template.heading(title = "Labels", note = "Services can be kept to nodes by them.")
+      @template.heading(title = "Labels", note = "Placement constraints choose nodes by them.")
       <div class="stack">
         @if(!view.labels().isEmpty())
           <div class="toolbar">

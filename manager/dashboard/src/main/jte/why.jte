@@ -38,7 +38,7 @@
   <dialog id="label-node" aria-labelledby="label-node-h">
     <h2 id="label-node-h">Which node gets the label ${missing.label()}?</h2>
     <div class="stack">
-      <div class="actions">
+      <div class="toolbar">
         @for(var node : missing.nodes())
           <form data-path="/do/node-label">
             @template.fields(fields = node.fields())

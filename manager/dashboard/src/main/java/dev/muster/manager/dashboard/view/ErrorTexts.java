@@ -43,7 +43,7 @@ final class ErrorTexts {
                     "image refused"),
             new Rule(
                     Kind.LOGIN,
-                    PULL + ".*allow more after a login",
+                    PULL + ".*many registries allow more",
                     "the registry $2 limits pulls; a login may raise the limit",
                     "too many pulls"),
             new Rule(Kind.IMAGE, PULL + "not found", "the registry has no image $1", "image not found"),

@@ -15,7 +15,7 @@ public record Fix(String label, String address, String dialog, UserRole role) {
 
     /** The changes that address a cause, the most likely first. */
     static List<Fix> of(String service, Cause cause) {
-        Fix image = change(service, "Change the image…", "image");
+        Fix image = new Fix("Change the image…", "/services/" + service + "/change#image", "", UserRole.DEPLOYER);
         Fix placement = change(service, "Change the placement…", "placement");
         return switch (cause.kind()) {
             case HEALTH -> List.of(change(service, "Change the health check…", "health"));
