@@ -80,6 +80,23 @@ class DashboardIT {
             """).ok();
     }
 
+    @Test
+    @Order(4)
+    void anOperatorWorksWithoutATerminal() {
+        String link = cluster.type(1, "muster dashboard").ok().strip();
+        Path tests = TestCluster.repository().resolve("integration-tests/src/test/javascript/day.test.js");
+        try (Background browser = cluster.outsideInBackground(
+                "env DASHBOARD_LINK='" + link + "' node --test --test-reporter=tap " + tests)) {
+            report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(10)), browser.out());
+        }
+    }
+
+    @TestFactory
+    @Order(5)
+    List<DynamicTest> browserTestsOfAWorkingDay() {
+        return report.tests();
+    }
+
     /** Not even a worker's containers, whose traffic leaves with the worker's address. */
     private void containersDoNotReachIt() {
         String ask = "for port in 2377 9377; do nc -w 2 " + cluster.address(1) + " $port </dev/null >/dev/null 2>&1"
@@ -95,7 +112,7 @@ class DashboardIT {
 
     /** The page of host 1 is open meanwhile; the leader is another one. */
     @Test
-    @Order(4)
+    @Order(6)
     void thePageShowsThatManagersHaveFailed() throws IOException {
         cluster.type(1, "muster service create --quiet --name web busybox sleep 1h")
                 .ok();
@@ -125,13 +142,13 @@ class DashboardIT {
     }
 
     @TestFactory
-    @Order(5)
+    @Order(7)
     List<DynamicTest> browserTestsOfFailedManagers() {
         return report.tests();
     }
 
     @Test
-    @Order(6)
+    @Order(8)
     void aTokenReadsMetricsAndNothingElse() throws IOException {
         Eventually.within(
                 Duration.ofMinutes(1),

@@ -1,0 +1,2 @@
+/** An operator's working day in a real browser. Each file makes what it needs by the browser alone, and removes it. */
+import "./day/stack.js";
