@@ -20,7 +20,14 @@
 @if(view.definition().replicas() >= 0)
   <button id="open-scale" data-dialog="scale" disabled="${!may}">Scale…</button>
 @endif
-<button id="open-restart" data-dialog="restart" disabled="${!may}">Restart…</button>
+@if(view.stopped())
+  <button id="open-start" class="primary" data-dialog="start" disabled="${!may}">Start…</button>
+@else
+  <button id="open-restart" data-dialog="restart" disabled="${!may}">Restart…</button>
+  @if(!view.job())
+    <button id="open-stop" data-dialog="stop" disabled="${!may}">Stop…</button>
+  @endif
+@endif
 <button id="open-change" data-dialog="change" disabled="${!mayChange}">Change…</button>
 <a class="btn" href="/logs?service=${view.health().name()}">Logs</a>
 <button id="open-remove" data-dialog="remove" disabled="${!mayChange}">Remove…</button>

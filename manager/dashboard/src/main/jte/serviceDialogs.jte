@@ -19,6 +19,22 @@
   button = "Restart",
   fields = view.fields(),
   content = @`<p>New tasks replace the old ones by the update policy of the service.</p>`)
+@template.dialog(
+  id = "stop",
+  path = "/do/stop",
+  title = "Stop " + name + "?",
+  command = "muster service stop " + name,
+  button = "Stop",
+  fields = view.fields(),
+  content = @`<p>Its tasks are removed, with their logs. Its settings, replicas and volumes stay.</p>`)
+@template.dialog(
+  id = "start",
+  path = "/do/start",
+  title = "Start " + name + "?",
+  command = "muster service start " + name,
+  button = "Start",
+  fields = view.fields(),
+  content = @`<p>It gets new tasks, with the settings that it has now.</p>`)
 @if(!view.previous().isEmpty())
   @template.dialog(
     id = "back",

@@ -84,11 +84,13 @@
         </table>
         <div class="actions">
           <button data-dialog="restart-marked" data-marked disabled>Restart marked…</button>
+          <button data-dialog="stop-marked" data-marked disabled>Stop marked…</button>
+          <button data-dialog="start-marked" data-marked disabled>Start marked…</button>
           @if(!may || frame.may(UserRole.OPERATOR))
             <button data-dialog="remove-marked" data-marked disabled>Remove marked…</button>
           @endif
           @if(!may)
-            <span class="muted">restarting needs the role responder, removing the role operator</span>
+            <span class="muted">these need the role responder, removing the role operator</span>
           @endif
         </div>
       @endif
@@ -116,6 +118,29 @@
       title = "Replace all tasks of these services?",
       command = "muster service update --force NAME",
       button = "Restart",
+      fields = Map.of(),
+      content = @`
+        <input type="hidden" name="services">
+        <p data-text="marked"></p>
+      `)
+    @template.dialog(
+      id = "stop-marked",
+      path = "/do/stop-services",
+      title = "Stop these services?",
+      command = "muster service stop NAME",
+      button = "Stop",
+      fields = Map.of(),
+      content = @`
+        <input type="hidden" name="services">
+        <p data-text="marked"></p>
+        <p>Their tasks are removed, with their logs. Their settings, replicas and volumes stay.</p>
+      `)
+    @template.dialog(
+      id = "start-marked",
+      path = "/do/start-services",
+      title = "Start these services?",
+      command = "muster service start NAME",
+      button = "Start",
       fields = Map.of(),
       content = @`
         <input type="hidden" name="services">

@@ -20,7 +20,7 @@ class DashboardRolesTest {
             viewer POST:/logout
 
             viewer /services
-            responder scale restart restart-services rollback pause resume
+            responder scale restart restart-services rollback pause resume stop start stop-services start-services
             deployer image
             operator change reveal remove-service remove-services
 

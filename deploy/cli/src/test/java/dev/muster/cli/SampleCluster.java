@@ -194,6 +194,8 @@ final class SampleCluster {
                 .on(
                         ControlCalls.createService(),
                         CreateServiceResponse.newBuilder().setService(WEB).build())
+                .on(ControlCalls.stopService(), UpdateServiceResponse.getDefaultInstance())
+                .on(ControlCalls.startService(), UpdateServiceResponse.getDefaultInstance())
                 .on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance())
                 .answer(
                         ControlCalls.getService(),

@@ -110,6 +110,14 @@ public final class ControlCalls {
         return call("PauseUpdate", RESPONDER, SERVICE, PauseUpdateRequest.parser(), UpdateServiceResponse.parser());
     }
 
+    public static Call<StopServiceRequest, UpdateServiceResponse> stopService() {
+        return call("StopService", RESPONDER, SERVICE, StopServiceRequest.parser(), UpdateServiceResponse.parser());
+    }
+
+    public static Call<StartServiceRequest, UpdateServiceResponse> startService() {
+        return call("StartService", RESPONDER, SERVICE, StartServiceRequest.parser(), UpdateServiceResponse.parser());
+    }
+
     public static Call<RemoveServiceRequest, RemoveServiceResponse> removeService() {
         return call("RemoveService", OPERATOR, SERVICE, RemoveServiceRequest.parser(), RemoveServiceResponse.parser());
     }

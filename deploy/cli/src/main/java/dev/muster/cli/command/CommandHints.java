@@ -13,8 +13,6 @@ final class CommandHints {
             Map.entry("up", "muster stack deploy -c FILE STACK"),
             Map.entry("down", "muster stack rm STACK"),
             Map.entry("service restart", "muster service update --force SERVICE"),
-            Map.entry("service start", "muster service scale SERVICE=1"),
-            Map.entry("service stop", "muster service scale SERVICE=0"),
             Map.entry("service delete", "muster service rm SERVICE"),
             Map.entry("service run", "muster service create IMAGE"),
             Map.entry("service exec", "muster exec SERVICE COMMAND"),

@@ -62,6 +62,9 @@ final class Convergence {
     }
 
     View observe(Snapshot now, long nanos) {
+        if (now.service().hasStopped()) {
+            return new View(List.of(), true, Optional.of(new View.End.Done("stopped: no task is started")));
+        }
         changed |= now.service().getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
         View view = progress(now, nanos);
         Optional<View.End> end = view.end().or(() -> repeatedFailure.check(now, nanos, toComplete));

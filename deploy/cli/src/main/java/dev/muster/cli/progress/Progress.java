@@ -8,9 +8,13 @@ import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Filters;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,13 +38,48 @@ public final class Progress {
             Map<String, Convergence> dependencies = new HashMap<>();
             var lastOutput = new LastOutput(invocation);
             new Watch(invocation, quiet).until(() -> {
-                Snapshot now = snapshot(serviceId);
+                Snapshot now = snapshot(serviceId, true);
                 View own = convergence.observe(now, invocation.console().nanos().getAsLong());
                 var view = new View(own.lines(), own.converged(), own.end().or(() -> blocked(now, dependencies)));
                 onInterrupt.suppress(view.converged());
                 return lastOutput.add(view);
             });
         }
+    }
+
+    /** As {@link #await}, but fails if the service was stopped again meanwhile. */
+    public void awaitStart(String serviceId) {
+        await(serviceId);
+        if (service(serviceId).hasStopped()) {
+            throw new CommandFailure("the service was stopped again");
+        }
+    }
+
+    /** Returns when all tasks of a stopped service have ended; fails if only tasks on nodes that are down are left. */
+    public void awaitStop(String serviceId) {
+        try (var _ = new InterruptMessage(invocation, quiet, "muster service ps " + serviceId, 0)) {
+            new Watch(invocation, quiet).until(() -> stopping(snapshot(serviceId, false)));
+        }
+    }
+
+    private static View stopping(Snapshot now) {
+        List<Task> left =
+                now.tasks().stream().filter(task -> !TaskStates.ended(task)).toList();
+        Optional<View.End> end = Optional.empty();
+        if (!now.service().hasStopped()) {
+            end = Optional.of(new View.End.Failed("the service was started again", Optional.empty()));
+        } else if (left.isEmpty()) {
+            end = Optional.of(new View.End.Done(""));
+        } else if (left.stream()
+                .allMatch(task ->
+                        !task.getNodeId().isEmpty() && !now.activeNodes().contains(task.getNodeId()))) {
+            end = Optional.of(new View.End.Failed(
+                    "the service is stopped, but tasks on nodes that are down may still run. They end when their nodes return",
+                    Optional.empty()));
+        }
+        String text = left.isEmpty() ? "stopped" : "stopping, tasks left: " + left.size();
+        return new View(
+                List.of(new View.Line(now.service().getSpec().getAnnotations().getName(), text)), left.isEmpty(), end);
     }
 
     /** The failure of a service that this one waits for, if there is one. */
@@ -52,8 +91,13 @@ public final class Progress {
             if (toComplete) {
                 convergence.expectCompletion();
             }
-            View view = convergence.observe(
-                    snapshot(name), invocation.console().nanos().getAsLong());
+            Snapshot other = snapshot(name, true);
+            if (other.service().hasStopped()) {
+                return Optional.of(new View.End.Failed(
+                        "the service waits for " + name + ", which is stopped: muster service start " + name,
+                        Optional.empty()));
+            }
+            View view = convergence.observe(other, invocation.console().nanos().getAsLong());
             if (view.end().orElse(null) instanceof View.End.Failed failed) {
                 return Optional.of(
                         new View.End.Failed("the service waits for " + name + ": " + failed.message(), failed.task()));
@@ -62,22 +106,28 @@ public final class Progress {
         return Optional.empty();
     }
 
-    private Snapshot snapshot(String serviceId) {
-        Service service = invocation
+    private Service service(String serviceId) {
+        return invocation
                 .call(
                         ControlCalls.getService(),
                         GetServiceRequest.newBuilder().setId(serviceId).build())
                 .getService();
-        var tasks = ListTasksRequest.newBuilder()
-                .addFilters(Filters.filter("service", service.getId()))
-                .addFilters(Filters.filter("_up-to-date", "true"))
-                .build();
+    }
+
+    private Snapshot snapshot(String serviceId, boolean onlyUpToDate) {
+        Service service = service(serviceId);
+        var tasks = ListTasksRequest.newBuilder().addFilters(Filters.filter("service", service.getId()));
+        if (onlyUpToDate) {
+            tasks.addFilters(Filters.filter("_up-to-date", "true"));
+        }
         var nodes = ListNodesRequest.getDefaultInstance();
         Set<String> active = invocation.call(ControlCalls.listNodes(), nodes).getNodesList().stream()
                 .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN)
                 .map(Node::getId)
                 .collect(Collectors.toSet());
         return new Snapshot(
-                service, invocation.call(ControlCalls.listTasks(), tasks).getTasksList(), active);
+                service,
+                invocation.call(ControlCalls.listTasks(), tasks.build()).getTasksList(),
+                active);
     }
 }

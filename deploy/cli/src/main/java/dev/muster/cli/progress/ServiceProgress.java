@@ -42,6 +42,8 @@ final class ServiceProgress {
     /** Whether no task runs or is about to. */
     private boolean idle;
 
+    private boolean stopped;
+
     /**
      * Starts to track a service.
      *
@@ -77,11 +79,12 @@ final class ServiceProgress {
                 .map(status -> status.getErr().replace('\n', ' '))
                 .orElse("");
         awaited = now.awaited();
+        stopped = now.service().hasStopped();
         idle = now.tasks().stream().noneMatch(TaskStates::active);
         if (problem.isEmpty() && now.isUpdating() && !awaited.isEmpty()) {
             problem = now.service().getUpdateStatus().getMessage();
         }
-        if (unchanged && last.converged() && isSettled(now) && hasRunLong(now, clock)) {
+        if (unchanged && !stopped && last.converged() && isSettled(now) && hasRunLong(now, clock)) {
             last = new View(last.lines(), true, Optional.of(new View.End.Done("unchanged")));
         }
     }
@@ -113,14 +116,15 @@ final class ServiceProgress {
         return ended() && !done();
     }
 
-    /** The failed service for which this one waits, directly or through others. */
+    /** The failed or stopped service for which this one waits, directly or through others. */
     private Optional<ServiceProgress> blocker(List<ServiceProgress> all, Set<ServiceProgress> seen) {
         if (ended() || !seen.add(this)) {
             return Optional.empty();
         }
         return awaited.stream()
                 .flatMap(dependency -> all.stream().filter(other -> other.is(dependency)))
-                .flatMap(other -> other.failed() ? Stream.of(other) : other.blocker(all, seen).stream())
+                .flatMap(
+                        other -> other.failed() || other.stopped ? Stream.of(other) : other.blocker(all, seen).stream())
                 .findFirst();
     }
 
@@ -158,7 +162,7 @@ final class ServiceProgress {
         Map<ServiceProgress, ServiceProgress> blockers = new HashMap<>();
         progresses.forEach(progress ->
                 progress.blocker(progresses, new HashSet<>()).ifPresent(blocker -> blockers.put(progress, blocker)));
-        if (blockers.values().stream().noneMatch(blocker -> blocker.idle)
+        if (blockers.values().stream().noneMatch(blocker -> blocker.idle && !blocker.stopped)
                 && !progresses.stream().allMatch(progress -> progress.ended() || blockers.containsKey(progress))) {
             return new View(lines, converged, Optional.empty());
         }
@@ -168,15 +172,19 @@ final class ServiceProgress {
                 failed.add(progress.name + ": " + reason.apply(end));
             }
         }
-        progresses.stream()
-                .filter(blockers::containsKey)
-                .forEach(progress -> failed.add(progress.name + ": waits for "
-                        + Objects.requireNonNull(blockers.get(progress)).name + ", which has failed"));
+        progresses.stream().filter(blockers::containsKey).forEach(progress -> {
+            ServiceProgress blocker = Objects.requireNonNull(blockers.get(progress));
+            failed.add(progress.name + ": waits for " + blocker.name
+                    + (blocker.stopped ? ", which is stopped" : ", which has failed"));
+        });
         blockers.values().stream()
-                .map(blocker -> blocker.name)
+                .map(blocker -> (blocker.stopped
+                                ? "To start it: muster service start "
+                                : "To run it again as it is: muster service update --force ")
+                        + blocker.name)
                 .distinct()
                 .sorted()
-                .forEach(name -> failed.add("To run it again as it is: muster service update --force " + name));
+                .forEach(failed::add);
         View.End end = failed.isEmpty()
                 ? new View.End.Done("")
                 : new View.End.Failed(String.join("\n", failed), Optional.empty());

@@ -63,6 +63,8 @@ public final class ServiceCommands {
                         "Set the number of tasks of services",
                         ServiceScale::flags,
                         ServiceScale::run),
+                ServiceStop.startCommand(),
+                ServiceStop.stopCommand(),
                 Command.of(
                         "update",
                         "[OPTIONS] SERVICE",

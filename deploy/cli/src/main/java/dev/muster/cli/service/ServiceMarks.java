@@ -15,6 +15,7 @@ import dev.muster.api.UpdateMessages;
 import dev.muster.api.UpdateStatus;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.transport.DaemonFailure;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,11 @@ record ServiceMarks(Map<String, List<Task>> tasks) {
 
     /** Such as {@code " (1 failed) (update paused)"}; empty if there is nothing to mark. */
     String of(Service service) {
+        if (service.hasStopped()) {
+            var stop = service.getStopped();
+            return " (stopped by " + stop.getBy() + " at "
+                    + Timestamps.instant(stop.getAt()).truncatedTo(ChronoUnit.SECONDS) + ")";
+        }
         List<Task> own = tasks.getOrDefault(service.getId(), List.of());
         String failed = mayComplete(service) ? count(own, ServiceMarks::hasFailed, "failed") : "";
         String outdated = UpdateMessages.completedWithFailures(service.getUpdateStatus())

@@ -87,6 +87,11 @@ public final class Dependencies {
             // The dependency is not meant to run, so it is not waited for.
             return Optional.empty();
         }
+        if (other.hasStopped()) {
+            return dependency.getOptional() || dependency.getUnlessFailed()
+                    ? Optional.empty()
+                    : Optional.of(name + " to be started: it is stopped");
+        }
         var condition = dependency.getCondition();
         var current = tasks(state, other).filter(task -> !Dirtiness.dirty(state, other, task));
         boolean changedLater = other.getSpecChangedAfter() > service.getSpecChangedAfter();

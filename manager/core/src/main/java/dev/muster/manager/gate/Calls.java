@@ -48,6 +48,8 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.getService(), (control, q) -> control.services().get(q));
         on(ControlCalls.listServices(), (control, q) -> control.services().list(q));
         on(ControlCalls.pauseUpdate(), (control, q) -> control.services().pauseUpdate(q));
+        on(ControlCalls.stopService(), (control, q) -> control.services().stop(q));
+        on(ControlCalls.startService(), (control, q) -> control.services().start(q));
         on(ControlCalls.removeService(), (control, q) -> control.services().remove(q));
         on(ControlCalls.getTask(), (control, q) -> control.tasks().get(q));
         on(ControlCalls.listTasks(), (control, q) -> control.tasks().list(q));

@@ -51,6 +51,9 @@ public final class FeatureLevels {
     /** Reservations of generic resources by name: an older leader would place the tasks without them. */
     private static final int NAMED_RESERVATIONS = 6;
 
+    /** Stopped services: an older leader would run their tasks. */
+    private static final int STOPPED_SERVICES = 7;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -62,6 +65,9 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().getService().hasStopped()) {
+            return STOPPED_SERVICES;
+        }
         if (givesRole(change, "deployer")) {
             return DEPLOYERS;
         }

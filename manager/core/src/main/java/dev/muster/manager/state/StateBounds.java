@@ -180,7 +180,8 @@ public final class StateBounds {
             case Service next ->
                 next.getPendingDelete()
                         || state.service(next.getId())
-                                .filter(before -> wantsFewer(before.getSpec(), next.getSpec()))
+                                .filter(before -> wantsFewer(before.getSpec(), next.getSpec())
+                                        || (next.hasStopped() && !before.hasStopped()))
                                 .isPresent();
             case Network next -> next.getPendingDelete();
             case Task next -> TaskStates.ended(next) || TaskStates.stopRequested(next);

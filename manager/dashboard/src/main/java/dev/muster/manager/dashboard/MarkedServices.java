@@ -6,6 +6,7 @@ import dev.muster.api.Service;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.VersionCheck;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Rule;
@@ -27,6 +28,14 @@ record MarkedServices(Calls calls) {
                         ControlCalls.updateService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
                         MarkedServices::restart)
                 .add(
+                        "stop-services",
+                        ControlCalls.stopService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
+                        MarkedServices::stop)
+                .add(
+                        "start-services",
+                        ControlCalls.startService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
+                        MarkedServices::start)
+                .add(
                         "remove-services",
                         ControlCalls.removeService().rule().objectIn(Rule.Place.BODY_LIST, "services"),
                         MarkedServices::remove);
@@ -34,6 +43,11 @@ record MarkedServices(Calls calls) {
 
     /** A service as it was shown. */
     private record Marked(String id, long version) {
+        Service unchanged(Service service) {
+            VersionCheck.require(version, service.getMeta(), service.getSpecChangedAfter());
+            return service;
+        }
+
         static List<Marked> of(Form form) {
             List<Marked> all = new ArrayList<>();
             for (String one : form.text("services").strip().split("\\s+", -1)) {
@@ -58,6 +72,20 @@ record MarkedServices(Calls calls) {
                     .setSpec(ServiceActions.restarted(service));
             calls.call(ControlCalls.updateService(), request.build());
         });
+    }
+
+    private Done stop(Form form) {
+        return each(
+                form,
+                " being stopped.",
+                (marked, service) -> new ServiceActions(calls).stop(marked.unchanged(service)));
+    }
+
+    private Done start(Form form) {
+        return each(
+                form,
+                " being started.",
+                (marked, service) -> new ServiceActions(calls).start(marked.unchanged(service)));
     }
 
     private Done remove(Form form) {

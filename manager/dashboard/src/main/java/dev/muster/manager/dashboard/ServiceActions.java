@@ -9,8 +9,11 @@ import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StartServiceRequest;
+import dev.muster.api.StopServiceRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpFailure;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
 import dev.muster.manager.dashboard.page.JtevalueGenerated;
@@ -32,6 +35,8 @@ record ServiceActions(Calls calls) {
                 .add("scale", ControlCalls.updateService().rule(), ServiceActions::scale)
                 .add("restart", ControlCalls.updateService().rule(), ServiceActions::restart)
                 .add("rollback", ControlCalls.updateService().rule(), ServiceActions::rollBack)
+                .add("stop", ControlCalls.stopService().rule(), ServiceActions::stop)
+                .add("start", ControlCalls.startService().rule(), ServiceActions::start)
                 .add("pause", ControlCalls.pauseUpdate().rule(), ServiceActions::pause)
                 .add("resume", ControlCalls.updateService().rule(), ServiceActions::resume)
                 .add("change", ControlCalls.updateService().rule().needing(UserRole.OPERATOR), ServiceActions::change)
@@ -59,6 +64,9 @@ record ServiceActions(Calls calls) {
 
     /** The spec that replaces the service's tasks and changes nothing else. */
     static ServiceSpec restarted(Service service) {
+        if (service.hasStopped()) {
+            throw ControlFailure.precondition(name(service) + " is stopped, and has no tasks to restart");
+        }
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
         spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         return spec.build();
@@ -84,7 +92,8 @@ record ServiceActions(Calls calls) {
         Service after = update(form, spec);
         long former = Replicas.of(before.getSpec());
         return new Done(
-                name(after) + " is to have " + replicas + (replicas == 1 ? " task." : " tasks."),
+                name(after) + " is to have " + replicas + (replicas == 1 ? " task" : " tasks")
+                        + (after.hasStopped() ? " when it is started." : "."),
                 "Back to " + former,
                 "/do/scale",
                 Map.of("id", after.getId(), "version", version(after), "replicas", Long.toString(former), STOP, "1"));
@@ -113,6 +122,29 @@ record ServiceActions(Calls calls) {
                 update(form, UpdateServiceRequest.newBuilder().setRollback(true).setToRevision(revision));
         return new Done(name(service) + " goes back to "
                 + (revision == 0 ? "what it was before." : "revision " + revision + "."));
+    }
+
+    private Done stop(Form form) {
+        Service service = service(form);
+        form.requireUnchanged(service.getSpecChangedAfter());
+        return new Done(
+                name(service) + " is being stopped.", "Start again", "/do/start", ServiceView.fields(stop(service)));
+    }
+
+    Service stop(Service service) {
+        var request = StopServiceRequest.newBuilder().setId(service.getId());
+        return calls.call(ControlCalls.stopService(), request.build()).getService();
+    }
+
+    private Done start(Form form) {
+        Service service = service(form);
+        form.requireUnchanged(service.getSpecChangedAfter());
+        return new Done(name(start(service)) + " is being started.");
+    }
+
+    Service start(Service service) {
+        var request = StartServiceRequest.newBuilder().setId(service.getId());
+        return calls.call(ControlCalls.startService(), request.build()).getService();
     }
 
     private Done pause(Form form) {

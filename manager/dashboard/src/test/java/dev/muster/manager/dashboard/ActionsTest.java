@@ -17,11 +17,14 @@ import dev.muster.http.Router;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.dashboard.view.Mark;
+import dev.muster.manager.dashboard.view.ServiceHealth;
 import dev.muster.manager.gate.AskedExchange;
 import dev.muster.manager.gate.Gate;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterReducer;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.trust.ExternalAuthority;
@@ -91,6 +94,32 @@ class ActionsTest {
 
         post(done.get("path").textValue(), done.get("fields"));
         assertThat(web().getSpec().getReplicated().getReplicas()).isEqualTo(2);
+    }
+
+    @Test
+    void aServiceIsStoppedAndStartedAloneOrMarked() {
+        var cluster =
+                states.current().cluster().orElseThrow().toBuilder().setFeatureLevel(ClusterReducer.FEATURE_LEVEL);
+        log.propose(new ChangeSetBuilder(Simulation.START, "test")
+                .update(cluster.build())
+                .build());
+        var outdated = shown("x", "");
+        post("/do/scale", shown("replicas", "5"));
+        assertThatThrownBy(() -> post("/do/stop", outdated)).isInstanceOf(HttpFailure.class);
+
+        JsonNode done = post("/do/stop", shown("x", ""));
+        assertThat(ServiceHealth.of(states.current(), web(), Simulation.START.plusSeconds(60)))
+                .extracting(ServiceHealth::mark, ServiceHealth::status)
+                .containsExactly(Mark.OFF, "stopped by root since 2026-01-01 00:00 UTC");
+        assertThatThrownBy(() -> post("/do/restart", shown("x", ""))).hasMessageContaining("web is stopped");
+        post(done.get("path").textValue(), done.get("fields"));
+        assertThat(web().hasStopped()).isFalse();
+
+        var marked = Map.of("services", web().getId() + ":" + web().getMeta().getVersion());
+        post("/do/stop-services", marked);
+        assertThat(web().hasStopped()).isTrue();
+        post("/do/start-services", marked);
+        assertThat(web().hasStopped()).isFalse();
     }
 
     @Test

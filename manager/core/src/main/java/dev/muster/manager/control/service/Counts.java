@@ -43,7 +43,7 @@ public final class Counts {
         };
         return ServiceCounts.newBuilder()
                 .setRunning(running)
-                .setDesired(desired)
+                .setDesired(service.hasStopped() ? 0 : desired)
                 .setCompleted(isJob ? completed : 0)
                 .build();
     }

@@ -17,6 +17,8 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryRequest;
 import dev.muster.api.ServiceHistoryResponse;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StartServiceRequest;
+import dev.muster.api.StopServiceRequest;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.api.UpdateServiceResponse;
@@ -126,7 +128,7 @@ public final class Services {
                 .isPresent();
         // The version of the whole state, not of the service: a client may have read an earlier service of the same
         // name.
-        var service = recorded.service().toBuilder()
+        var service = StoppedServices.withoutUpdate(recorded.service()).toBuilder()
                 .setSpecChangedAfter(state.version())
                 .setSpecRepeatedAfter(repeated ? state.version() : 0)
                 .build();
@@ -146,7 +148,7 @@ public final class Services {
         var state = transactions.read();
         var service = Lookup.service(state, request.getId());
         return GetServiceResponse.newBuilder()
-                .setService(PausedUpdates.explained(state, Redaction.shown(service)))
+                .setService(shown(state, service))
                 .setCounts(Counts.of(state, service))
                 .build();
     }
@@ -163,11 +165,15 @@ public final class Services {
                     && filters.labels("label", annotations.getLabelsMap())
                     && filters.word("mode", Replicas.mode(service.getSpec()), MODES)
                     && filters.word("runtime", "container", RUNTIMES)) {
-                response.addServices(PausedUpdates.explained(state, Redaction.shown(service)));
+                response.addServices(shown(state, service));
                 response.putCounts(service.getId(), Counts.of(state, service));
             }
         }
         return response.build();
+    }
+
+    private static Service shown(ClusterState state, Service service) {
+        return StoppedServices.shown(PausedUpdates.explained(state, Redaction.shown(service)));
     }
 
     public UpdateServiceResponse update(UpdateServiceRequest request) {
@@ -187,7 +193,7 @@ public final class Services {
             Dependents.update(state, changes, service, resolved, clock.instant());
             return put(state, changes, changed(state, service, resolved, clock.instant()));
         });
-        var response = UpdateServiceResponse.newBuilder().setService(stored(written));
+        var response = updated(written);
         pinned.warning().ifPresent(response::addWarnings);
         var placement = pinned.spec().getTask().getPlacement();
         response.addAllWarnings(binds(pinned.spec()));
@@ -216,6 +222,22 @@ public final class Services {
         return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
     }
 
+    public UpdateServiceResponse stop(StopServiceRequest request) {
+        var written = transactions.write(
+                "StopService",
+                Service.class,
+                (state, changes) -> StoppedServices.stop(Lookup.service(state, request.getId()), changes));
+        return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+    }
+
+    public UpdateServiceResponse start(StartServiceRequest request) {
+        var written = transactions.write(
+                "StartService",
+                Service.class,
+                (state, changes) -> StoppedServices.start(Lookup.service(state, request.getId()), changes));
+        return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+    }
+
     private UpdateServiceResponse rollBack(UpdateServiceRequest request) {
         var written = transactions.write("RollbackService", Service.class, (state, changes) -> {
             var service = Lookup.service(state, request.getId());
@@ -229,7 +251,13 @@ public final class Services {
             Dependents.update(state, changes, service, change.service().getSpec(), clock.instant());
             return put(state, changes, change);
         });
-        return UpdateServiceResponse.newBuilder().setService(stored(written)).build();
+        return updated(written).build();
+    }
+
+    private UpdateServiceResponse.Builder updated(Service written) {
+        var response = UpdateServiceResponse.newBuilder().setService(stored(written));
+        StoppedServices.note(written).ifPresent(response::addWarnings);
+        return response;
     }
 
     private SpecChange rolledBackTo(ClusterState state, Service service, long revision) {

@@ -15,6 +15,7 @@ import dev.muster.manager.control.request.StackCheck;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ConstraintCheck;
 import dev.muster.manager.control.service.ImagePins;
+import dev.muster.manager.control.service.StoppedServices;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.InstantSource;
@@ -58,6 +59,10 @@ public final class Stacks {
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
+        decided.services()
+                .forEach(spec -> before.serviceNamed(spec.getAnnotations().getName())
+                        .flatMap(StoppedServices::note)
+                        .ifPresent(response::addWarnings));
         if (request.getDryRun()) {
             response.setPlanId(
                     PlanIds.of(before, labelled.getStack().getNamespace(), plan.actions(), decided.services()));

@@ -41,7 +41,7 @@ final class TaskTurnovers {
                         .filter(TaskStates::active)
                         .findFirst()
                         .ifPresent(living::add));
-        var turnover = service.getPendingDelete()
+        var turnover = service.getPendingDelete() || service.hasStopped()
                 ? TaskTurnover.newBuilder().setStopped(living.size())
                 : switch (service.getSpec().getModeCase()) {
                     case REPLICATED, MODE_NOT_SET -> replicated(state, service, living);

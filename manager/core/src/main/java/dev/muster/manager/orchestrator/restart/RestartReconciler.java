@@ -126,7 +126,9 @@ public final class RestartReconciler implements ControlLoop {
 
     private static boolean isOurs(ClusterState state, Service service, Task task) {
         var mode = Mode.of(service);
-        if (mode.job() && task.getJobIteration() != service.getJobStatus().getIteration()) {
+        if (service.hasStopped()
+                || (mode.job()
+                        && task.getJobIteration() != service.getJobStatus().getIteration())) {
             return false;
         }
         if (!mode.perNode()) {

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * The slot of a global service or global job on one node.
  *
  * @param node empty if the node is gone
- * @param fits the node is neither drained nor down, and is one of the service's {@link GlobalNodes}
+ * @param fits the service is not stopped, and the node is one of its {@link GlobalNodes} and neither drained nor down
  */
 public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolean fits) {
     /** Visits the slots of this mode that may need work: those of touched services, and those on touched nodes. */
@@ -54,16 +54,18 @@ public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolea
         var wanted = GlobalNodes.of(state, service);
         for (var nodeId : nodeIds) {
             var node = state.node(nodeId);
-            boolean fits = !NodeEligibility.evicts(node) && wanted.contains(node.orElseThrow());
+            boolean fits =
+                    !service.hasStopped() && !NodeEligibility.evicts(node) && wanted.contains(node.orElseThrow());
             action.accept(new GlobalSlot(service, Slot.global(service.getId(), nodeId), node, fits));
         }
     }
 
-    /** For a node that does not fit: stops its active tasks, or removes all if the node is gone. */
+    /** For a node that does not fit: stops its active tasks, or removes all if the node is gone or the service is stopped. */
     public void evict(SlotTasks tasks, Predicate<Task> active, ChangeSetBuilder changes) {
+        boolean all = node.isEmpty() || service.hasStopped();
         for (var task : tasks.tasks()) {
-            if (node.isEmpty() || active.test(task)) {
-                var stopped = NewTasks.desire(task, node.isEmpty() ? TaskState.TASK_REMOVE : TaskState.TASK_SHUTDOWN);
+            if (all || active.test(task)) {
+                var stopped = NewTasks.desire(task, all ? TaskState.TASK_REMOVE : TaskState.TASK_SHUTDOWN);
                 if (!stopped.equals(task)) {
                     changes.update(stopped);
                 }

@@ -46,9 +46,9 @@ public enum Mode {
                 : Slot.replica(task.getServiceId(), task.getSlot());
     }
 
-    /** How many replicas a replicated service asks for. */
+    /** How many replicas a replicated service asks for: none while it is stopped. */
     public static long replicas(Service service) {
-        return Replicas.of(service.getSpec());
+        return service.hasStopped() ? 0 : Replicas.of(service.getSpec());
     }
 
     /** The services of this mode that may need work, except those that are being removed. */

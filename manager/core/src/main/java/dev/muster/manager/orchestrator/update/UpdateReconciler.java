@@ -56,7 +56,9 @@ public final class UpdateReconciler implements ControlLoop {
     }
 
     private static boolean isUpdated(Service service) {
-        return !service.getPendingDelete() && !Mode.of(service).job();
+        return !service.getPendingDelete()
+                && !service.hasStopped()
+                && !Mode.of(service).job();
     }
 
     /** The services that may have something to update, judging by the touched tasks and the tasks on touched nodes. */

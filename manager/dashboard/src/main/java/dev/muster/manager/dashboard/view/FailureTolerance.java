@@ -70,7 +70,9 @@ public record FailureTolerance(Kind kind, String node, String service) {
         Map<List<Object>, List<Node>> fitting = new HashMap<>();
         Kind otherwise = Kind.NOTHING;
         for (Service service : state.services().values().stream()
-                .filter(one -> !one.getPendingDelete() && !Mode.of(one).job())
+                .filter(one -> !one.getPendingDelete()
+                        && !one.hasStopped()
+                        && !Mode.of(one).job())
                 .sorted(Comparator.comparing(
                         one -> one.getSpec().getAnnotations().getName()))
                 .toList()) {

@@ -4,6 +4,7 @@ import dev.muster.api.NodeProblems;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
+import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateStatus;
@@ -15,8 +16,11 @@ import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,6 +50,9 @@ public record ServiceHealth(
     /** How long tasks may be missing without a reason: they are created just after the service is changed. */
     private static final Duration CREATION = Duration.ofSeconds(10);
 
+    private static final DateTimeFormatter MINUTE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
     private static final String FAILED = "failed";
     private static final String FAILING = "failing";
 
@@ -62,6 +69,22 @@ public record ServiceHealth(
     }
 
     public static ServiceHealth of(ClusterState state, Service service, Instant now) {
+        return service.hasStopped() ? stopped(state, service) : wanted(state, service, now);
+    }
+
+    private static ServiceHealth stopped(ClusterState state, Service service) {
+        long left = state.tasksByService(service.getId()).stream()
+                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .count();
+        Instant since = Timestamps.instant(service.getStopped().getAt());
+        String status = (left > 0 ? "being stopped by " : "stopped by ")
+                + service.getStopped().getBy() + " since " + MINUTE.format(since);
+        String name = service.getSpec().getAnnotations().getName();
+        return new ServiceHealth(
+                service.getId(), name, left, 0, Mark.OFF, since, "", Cause.NONE, false, status, Instant.MAX);
+    }
+
+    private static ServiceHealth wanted(ClusterState state, Service service, Instant now) {
         List<SlotHealth> slots = slots(state, service, now);
         ServiceCounts counts = Counts.of(state, service);
         boolean job = Mode.of(service).job();

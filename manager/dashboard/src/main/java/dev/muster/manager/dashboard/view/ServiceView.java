@@ -5,6 +5,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.ClusterUsage.TaskPoint;
 import java.time.Duration;
@@ -28,6 +29,8 @@ public record ServiceView(
         String stack,
         Map<String, String> fields,
         String previous,
+        boolean job,
+        boolean stopped,
         Optional<Diagnosis> why,
         Optional<UpdateView> update,
         List<SlotView> slots,
@@ -75,6 +78,8 @@ public record ServiceView(
                 Stacks.of(service.getSpec().getAnnotations()),
                 fields(service),
                 previous(service),
+                Mode.of(service).job(),
+                service.hasStopped(),
                 Diagnosis.of(model, service, health),
                 update,
                 slots.stream().limit(MAX_SLOTS).toList(),

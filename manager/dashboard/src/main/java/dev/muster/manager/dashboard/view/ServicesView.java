@@ -26,8 +26,15 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
     private static final Set<String> KNOWN = Set.of("q", "state", "stack", "node", "label", "sort", "page");
 
     /** The values of the state filter, with their display texts. */
-    public static final Map<String, String> STATES =
-            Map.of("failing", "need attention", "updating", "are being updated", "below", "are below their replicas");
+    public static final Map<String, String> STATES = Map.of(
+            "failing",
+            "need attention",
+            "updating",
+            "are being updated",
+            "below",
+            "are below their replicas",
+            "stopped",
+            "are stopped");
 
     /**
      * A service.
@@ -88,6 +95,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
         Predicate<ServiceHealth> like = switch (query.text("state")) {
             case "failing" -> health -> health.mark().isTrouble();
             case "updating" -> ServiceHealth::updating;
+            case "stopped" -> health -> health.mark() == Mark.OFF && health.desired() == 0;
             case "below" -> health -> health.running() < health.desired();
             default -> _ -> true;
         };

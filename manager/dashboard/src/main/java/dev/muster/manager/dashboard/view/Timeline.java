@@ -138,6 +138,8 @@ public record Timeline(List<Event> events) {
         String what = switch (entry.getAction()) {
             case "UpdateService" -> "Settings changed";
             case "RollbackService" -> "Rolled back";
+            case "StopService" -> "Stopped";
+            case "StartService" -> "Started";
             case "PauseUpdate" -> "Update paused";
             case "ApplyStack" -> "Deployed with its stack";
             // Earlier versions stored the name as the result.

@@ -1,0 +1,69 @@
+package dev.muster.cli;
+
+import static dev.muster.cli.Messages.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetServiceResponse;
+import dev.muster.api.ListNodesResponse;
+import dev.muster.api.ListServicesResponse;
+import dev.muster.api.ListTasksResponse;
+import dev.muster.api.UpdateServiceResponse;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ServiceStopTest {
+    private static final String STOPPED = """
+        id: "sid" spec { annotations { name: "web" } global {} }
+        stopped { by: "ann" at { seconds: 60 } } update_status { state: PAUSED }""";
+
+    @AutoClose
+    private final FakeDaemon daemon = FakeDaemon.start();
+
+    private void stoppedWith(String tasks) {
+        daemon.on(ControlCalls.getService(), message("service { " + STOPPED + " }", GetServiceResponse.class));
+        daemon.on(ControlCalls.stopService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.startService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.updateService(), UpdateServiceResponse.getDefaultInstance());
+        daemon.on(ControlCalls.listNodes(), ListNodesResponse.getDefaultInstance());
+        daemon.on(ControlCalls.listTasks(), message(tasks, ListTasksResponse.class));
+    }
+
+    @Test
+    void stopSucceedsWhenAllTasksHaveEnded() {
+        stoppedWith("tasks { node_id: 'n1' status { state: TASK_SHUTDOWN } }");
+        Run run = daemon.run("service stop web");
+        assertThat(run.status()).isZero();
+        assertThat(run.out()).isEqualTo("web\nweb: stopped\n");
+    }
+
+    @Test
+    void stopFailsIfATaskIsLeftOnANodeThatIsDown() {
+        stoppedWith("tasks { node_id: 'n1' status { state: TASK_RUNNING } }");
+        Run run = daemon.run("service stop web");
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).contains("tasks on nodes that are down may still run");
+        assertThat(daemon.run("service stop -d web").status()).isZero();
+    }
+
+    @Test
+    void startFailsIfTheServiceIsStoppedAgain() {
+        stoppedWith("");
+        assertThat(daemon.run("service start web").err()).isEqualTo("web: the service was stopped again\n");
+    }
+
+    @Test
+    void anUpdateDoesNotWaitForAStoppedService() {
+        stoppedWith("");
+        Run run = daemon.run("service update --force web");
+        assertThat(run.status()).isZero();
+        assertThat(run.out()).isEqualTo("web\nstopped: no task is started\n");
+    }
+
+    @Test
+    void theListSaysWhoHasStoppedItAndWhen() {
+        daemon.on(ControlCalls.listServices(), message("services { " + STOPPED + " }", ListServicesResponse.class));
+        assertThat(daemon.run("service ls --format {{.Replicas}}").out())
+                .isEqualTo("0/0 (stopped by ann at 1970-01-01T00:01:00Z)\n");
+    }
+}

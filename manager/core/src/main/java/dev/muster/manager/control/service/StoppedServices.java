@@ -1,0 +1,86 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.Replicas;
+import dev.muster.api.Service;
+import dev.muster.api.Stopped;
+import dev.muster.api.Timestamps;
+import dev.muster.api.UpdateStatus;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.ChangeSetBuilder;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * Stopping and starting services. The stop is not part of the spec, so no update, rollback or deploy undoes it. A stopped
+ * service has no update: it has no tasks to replace. Pure.
+ */
+public final class StoppedServices {
+    private StoppedServices() {}
+
+    /** A second stop changes nothing, so the first one's user and time stay. */
+    static Service stop(Service service, ChangeSetBuilder changes) {
+        requireNoJob(service);
+        if (service.hasStopped()) {
+            return service;
+        }
+        var stop = Stopped.newBuilder().setAt(Timestamps.of(changes.at()));
+        changes.actor().ifPresent(actor -> stop.setBy(actor.getName()));
+        var stopped = withoutUpdate(service.toBuilder().setStopped(stop).build());
+        changes.update(stopped);
+        return stopped;
+    }
+
+    static Service start(Service service, ChangeSetBuilder changes) {
+        requireNoJob(service);
+        var started = service.toBuilder().clearStopped().build();
+        if (service.hasStopped()) {
+            changes.update(started);
+        }
+        return started;
+    }
+
+    private static void requireNoJob(Service service) {
+        if (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob()) {
+            throw ControlFailure.precondition("service " + name(service) + " is a " + Replicas.mode(service.getSpec())
+                    + ", and jobs are not stopped or started: `muster service rm` ends one,"
+                    + " and `muster service update --force` runs it again");
+        }
+    }
+
+    /** The service as it may be stored. */
+    static Service withoutUpdate(Service service) {
+        return service.hasStopped()
+                ? service.toBuilder().clearUpdateStatus().clearUpdateProgress().build()
+                : service;
+    }
+
+    /**
+     * The service as clients see it. Docker's client and older versions of the command know no stop, and would wait for
+     * its tasks for ever. A paused update ends their wait, and they print its message.
+     */
+    static Service shown(Service service) {
+        return note(service)
+                .map(note -> service.toBuilder()
+                        .setUpdateStatus(UpdateStatus.newBuilder()
+                                .setState(UpdateStatus.State.PAUSED)
+                                .setStartedAt(service.getStopped().getAt())
+                                .setMessage(note))
+                        .build())
+                .orElse(service);
+    }
+
+    /** What a user who changes the service has to know; empty if it is not stopped. */
+    public static Optional<String> note(Service service) {
+        if (!service.hasStopped()) {
+            return Optional.empty();
+        }
+        var stop = service.getStopped();
+        return Optional.of("service " + name(service) + " was stopped by " + stop.getBy() + " at "
+                + Timestamps.instant(stop.getAt()).truncatedTo(ChronoUnit.SECONDS)
+                + ". Changes are stored, but no task runs until `muster service start " + name(service) + "`");
+    }
+
+    private static String name(Service service) {
+        return service.getSpec().getAnnotations().getName();
+    }
+}
