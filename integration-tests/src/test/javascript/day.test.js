@@ -1,2 +1,3 @@
 /** An operator's working day in a real browser. Each file makes what it needs by the browser alone, and removes it. */
+import "./day/registry.js";
 import "./day/stack.js";

@@ -27,6 +27,7 @@ const PAGES = {
   account: "/account",
   networks: "/networks",
   secrets: "/secrets",
+  registries: "/registries?registry=registry.example.com",
   config: "/configs/app.conf",
   volumes: "/volumes",
   volume: "/volumes/notes",

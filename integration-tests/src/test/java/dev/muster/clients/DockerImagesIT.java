@@ -7,6 +7,7 @@ import dev.muster.cluster.OnCluster;
 import dev.muster.cluster.Run;
 import dev.muster.cluster.TestCluster;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -122,5 +123,28 @@ class DockerImagesIT {
         assertThat(type("muster login -u muster --password-stdin myregistry.com <" + password))
                 .isEqualTo("Login Succeeded");
         assertThat(type("docker pull -q " + OWN)).isEqualTo(OWN);
+    }
+
+    /** The client has no credentials here. */
+    @Test
+    @Order(5)
+    void theClustersLoginPinsImagesForBothClients() {
+        String anonymous = "DOCKER_CONFIG=$(mktemp -d) ";
+        assertThat(run("echo wrong | muster registry login -u muster --password-stdin myregistry.com")
+                        .err())
+                .contains("wrong name or password");
+        type("muster registry login -u muster --password-stdin https://myregistry.com/ <"
+                + cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE"));
+        assertThat(type("muster registry ls")).containsPattern("myregistry.com +muster .* ago");
+        for (String client : List.of("docker", "muster")) {
+            type(anonymous + client + " service create --detach --replicas 0 --name by-" + client + " " + OWN);
+        }
+        assertThat(
+                        type("docker service inspect --format '{{.Spec.TaskTemplate.ContainerSpec.Image}}' by-docker by-muster")
+                                .lines())
+                .hasSize(2)
+                .allMatch(image -> image.startsWith(OWN + "@sha256:"));
+        assertThat(run("muster registry logout myregistry.com").err()).contains("by-docker, by-muster");
+        type("docker service rm by-docker by-muster");
     }
 }

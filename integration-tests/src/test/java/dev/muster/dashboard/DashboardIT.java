@@ -85,8 +85,9 @@ class DashboardIT {
     void anOperatorWorksWithoutATerminal() {
         String link = cluster.type(1, "muster dashboard").ok().strip();
         Path tests = TestCluster.repository().resolve("integration-tests/src/test/javascript/day.test.js");
-        try (Background browser = cluster.outsideInBackground(
-                "env DASHBOARD_LINK='" + link + "' node --test --test-reporter=tap " + tests)) {
+        try (Background browser = cluster.outsideInBackground("env DASHBOARD_LINK='" + link
+                + "' REGISTRY_PASSWORD_FILE=" + cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE")
+                + " node --test --test-reporter=tap " + tests)) {
             report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(10)), browser.out());
         }
     }

@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import dev.muster.cli.auth.LoginCommands;
+import dev.muster.cli.auth.RegistryCommands;
 import dev.muster.cli.client.ClientCommands;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandGroup;
@@ -62,6 +63,7 @@ public final class Muster {
         add(groups, "image", "Manage images of this node", ImageCommands::commands);
         add(groups, "network", "Manage networks", NetworkCommands::commands);
         add(groups, "node", "Manage nodes", Muster::nodeCommands);
+        add(groups, "registry", "Manage the cluster's logins to registries", RegistryCommands::commands);
         add(groups, "secret", "Manage secrets", PayloadCommands::secrets);
         add(groups, "service", "Manage services", ServiceCommands::commands);
         add(groups, "stack", "Manage stacks", StackCommands::commands);

@@ -26,6 +26,7 @@ import dev.muster.api.ListClientsResponse;
 import dev.muster.api.ListConfigsResponse;
 import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.ListNodesResponse;
+import dev.muster.api.ListRegistryLoginsResponse;
 import dev.muster.api.ListSecretsResponse;
 import dev.muster.api.ListServicesResponse;
 import dev.muster.api.ListTasksResponse;
@@ -39,6 +40,7 @@ import dev.muster.api.RestoreResponse;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryResponse;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.SetRegistryLoginResponse;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.UpdateConfigResponse;
 import dev.muster.api.UpdateNodeResponse;
@@ -226,6 +228,10 @@ final class SampleCluster {
         String services = "services { key: \"sidaaaaaaaaaaaaaaaaaaaaaa\" value: \"web\" }";
         String network = "id: \"front-idaaaaaaaaaaaaaaaa\" spec { annotations { name: \"front\" } }";
         daemon.on(ControlCalls.createUser(), CreateUserResponse.getDefaultInstance())
+                .on(ControlCalls.setRegistryLogin(), SetRegistryLoginResponse.getDefaultInstance())
+                .on(
+                        ControlCalls.listRegistryLogins(),
+                        message("logins { id: 'r.com' }", ListRegistryLoginsResponse.class))
                 .on(ControlCalls.listUsers(), message("users { name: \"ann\" }", ListUsersResponse.class))
                 .on(ControlCalls.serviceHistory(), message("versions { revision: 2 }", ServiceHistoryResponse.class));
         daemon.on(ControlCalls.listClients(), message("clients { name: \"ann\" }", ListClientsResponse.class));

@@ -6,6 +6,7 @@ import static dev.muster.rpc.ObjectType.CONFIG;
 import static dev.muster.rpc.ObjectType.NETWORK;
 import static dev.muster.rpc.ObjectType.NODE;
 import static dev.muster.rpc.ObjectType.OBJECT;
+import static dev.muster.rpc.ObjectType.REGISTRY;
 import static dev.muster.rpc.ObjectType.SECRET;
 import static dev.muster.rpc.ObjectType.SERVICE;
 import static dev.muster.rpc.ObjectType.STACK;
@@ -186,6 +187,34 @@ public final class ControlCalls {
 
     public static Call<RemoveConfigRequest, RemoveConfigResponse> removeConfig() {
         return call("RemoveConfig", OPERATOR, CONFIG, RemoveConfigRequest.parser(), RemoveConfigResponse.parser());
+    }
+
+    /** Only admins may name a credential helper. */
+    public static Call<SetRegistryLoginRequest, SetRegistryLoginResponse> setRegistryLogin() {
+        return call(
+                "SetRegistryLogin",
+                OPERATOR,
+                REGISTRY,
+                SetRegistryLoginRequest.parser(),
+                SetRegistryLoginResponse.parser());
+    }
+
+    public static Call<ListRegistryLoginsRequest, ListRegistryLoginsResponse> listRegistryLogins() {
+        return call(
+                "ListRegistryLogins",
+                VIEWER,
+                REGISTRY,
+                ListRegistryLoginsRequest.parser(),
+                ListRegistryLoginsResponse.parser());
+    }
+
+    public static Call<RemoveRegistryLoginRequest, RemoveRegistryLoginResponse> removeRegistryLogin() {
+        return call(
+                "RemoveRegistryLogin",
+                OPERATOR,
+                REGISTRY,
+                RemoveRegistryLoginRequest.parser(),
+                RemoveRegistryLoginResponse.parser());
     }
 
     public static Call<CreateNetworkRequest, CreateNetworkResponse> createNetwork() {

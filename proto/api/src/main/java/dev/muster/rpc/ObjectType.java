@@ -12,6 +12,7 @@ public enum ObjectType {
     NETWORK,
     VOLUME,
     IMAGE,
+    REGISTRY,
     CONTAINER,
     STACK,
     CLIENT,

@@ -98,6 +98,7 @@ final class AssignmentApplier implements AutoCloseable {
     /** Resumes the assignments of an earlier process before new ones arrive, then starts the thread. */
     void start(AssignmentSet remembered) {
         current = remembered;
+        controllers.logins().awaitManagers();
         try (var _ = lock.hold()) {
             target = new Target(remembered, Generation.getDefaultInstance(), generation -> {}, false);
         }
@@ -132,6 +133,10 @@ final class AssignmentApplier implements AutoCloseable {
 
     void offer(Target next) {
         try (var _ = lock.hold()) {
+            if (!closed) {
+                // Before the tasks that need them are handed over.
+                controllers.logins().set(next.set().logins());
+            }
             boolean whole = next.whole() || (target != null && target.whole());
             target = new Target(next.set(), next.generation(), next.acknowledgement(), whole);
             changes++;
@@ -320,5 +325,6 @@ final class AssignmentApplier implements AutoCloseable {
     @Override
     public void close() {
         lock.update(() -> closed = true);
+        controllers.logins().awaitManagers();
     }
 }

@@ -34,6 +34,7 @@ import java.util.function.Function;
  * @param peers by NETWORK/NODE
  * @param endpoints by NETWORK/TASK
  * @param services by NETWORK/SERVICE
+ * @param logins X-Registry-Auth values by registry; like secrets, they are not in the journal
  */
 record AssignmentSet(
         Map<String, Task> tasks,
@@ -43,9 +44,10 @@ record AssignmentSet(
         Map<String, NetworkAssignment> networks,
         Map<String, NetworkPeer> peers,
         Map<String, NetworkEndpoint> endpoints,
-        Map<String, NetworkService> services) {
+        Map<String, NetworkService> services,
+        Map<String, String> logins) {
     static final AssignmentSet EMPTY =
-            new AssignmentSet(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+            new AssignmentSet(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     /** The set after a change that came in one or more messages, in order; the first message gives the type. */
     AssignmentSet apply(List<AssignmentsMessage> messages) {
@@ -188,6 +190,7 @@ record AssignmentSet(
         private final Part<NetworkPeer> peers;
         private final Part<NetworkEndpoint> endpoints;
         private final Part<NetworkService> services;
+        private final Part<String> logins;
 
         Draft(AssignmentSet start) {
             tasks = new Part<>(start.tasks);
@@ -198,6 +201,7 @@ record AssignmentSet(
             peers = new Part<>(start.peers);
             endpoints = new Part<>(start.endpoints);
             services = new Part<>(start.services);
+            logins = new Part<>(start.logins);
         }
 
         void apply(AssignmentChange change) {
@@ -215,6 +219,8 @@ record AssignmentSet(
                 case REVISION -> revisions.put(item.getRevision().getId(), item.getRevision());
                 case SECRET -> secrets.put(item.getSecret().getId(), item.getSecret());
                 case CONFIG -> configs.put(item.getConfig().getId(), item.getConfig());
+                case LOGIN ->
+                    logins.put(item.getLogin().getRegistry(), item.getLogin().getAuth());
                 case NETWORK -> networks.put(item.getNetwork().getNetwork().getId(), item.getNetwork());
                 case PEER -> {
                     var peer = item.getPeer();
@@ -239,6 +245,7 @@ record AssignmentSet(
                 case REVISION -> revisions;
                 case SECRET -> secrets;
                 case CONFIG -> configs;
+                case LOGIN -> logins;
                 case NETWORK -> networks;
                 case NETWORK_PEER -> peers;
                 case NETWORK_ENDPOINT -> endpoints;
@@ -256,7 +263,8 @@ record AssignmentSet(
                     networks.finish(),
                     peers.finish(),
                     endpoints.finish(),
-                    services.finish());
+                    services.finish(),
+                    logins.finish());
         }
     }
 

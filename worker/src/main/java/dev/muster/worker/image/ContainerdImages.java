@@ -40,6 +40,7 @@ public final class ContainerdImages implements ImageService {
     private final String architecture;
     private final KnownImages known = new KnownImages();
     private final KeyedLocks pulls = new KeyedLocks();
+    private final ClusterLogins logins = new ClusterLogins();
     private final PullWatch watch;
 
     /**
@@ -117,15 +118,36 @@ public final class ContainerdImages implements ImageService {
                             Kind.NOT_FOUND,
                             "image " + ref.familiar() + " is not on this node: `muster load` brings it here"));
         }
-        RegistryRepository registry = registries.open(ref, registryAuth, RegistryPurpose.TASK);
-        ImageReference pinned;
+        if (ref.digest().isPresent()) {
+            return logins.ask(ref, registryAuth, auth -> fetch(source(ref, auth), progress));
+        }
+        Source source;
         try {
-            pinned = ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference()));
+            source = logins.ask(ref, registryAuth, auth -> source(ref, auth));
         } catch (ImageFailure e) {
             // If the registry is down or no longer has the tag, use the local image.
             return withoutRegistry(ref).orElseThrow(() -> e);
         }
-        return watch.run(shortName(pinned), progress, watched -> findOrPull(pinned, registry, watched));
+        return fetch(source, progress);
+    }
+
+    private record Source(ImageReference pinned, RegistryRepository registry) {}
+
+    private Source source(ImageReference ref, String auth) throws InterruptedException {
+        RegistryRepository registry = registries.open(ref, auth, RegistryPurpose.TASK);
+        return new Source(ref.digest().isPresent() ? ref : ref.withDigest(registry.digest(ref.reference())), registry);
+    }
+
+    private ImageHandle fetch(Source source, PullProgress progress) throws InterruptedException {
+        return watch.run(
+                shortName(source.pinned()),
+                progress,
+                watched -> findOrPull(source.pinned(), source.registry(), watched));
+    }
+
+    @Override
+    public ClusterLogins logins() {
+        return logins;
     }
 
     private static String shortName(ImageReference pinned) {

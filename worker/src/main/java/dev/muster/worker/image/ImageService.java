@@ -29,6 +29,9 @@ public interface ImageService extends AutoCloseable {
      */
     ImageHandle ensure(ImageReference ref, String registryAuth, PullProgress progress) throws InterruptedException;
 
+    /** The logins that {@link #ensure} tries before the service's own credentials. */
+    ClusterLogins logins();
+
     /** The image if it is present and unpacked, without asking any registry. */
     Optional<ImageHandle> find(ImageReference ref);
 

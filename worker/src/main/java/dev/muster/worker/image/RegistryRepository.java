@@ -2,6 +2,7 @@ package dev.muster.worker.image;
 
 import dev.muster.api.ImageReference;
 import dev.muster.api.LetterCase;
+import dev.muster.api.RegistryNames;
 import dev.muster.worker.image.ImageDocuments.Descriptor;
 import dev.muster.worker.image.ImageFailure.Kind;
 import dev.muster.worker.image.RegistryEndpoint.Capability;
@@ -199,8 +200,7 @@ final class RegistryRepository {
                     Kind.UNAUTHORIZED,
                     session,
                     "access denied" + reason,
-                    "it may not exist, or needs credentials: `muster login` keeps them in ~/.docker/config.json,"
-                            + " and --with-registry-auth sends them along");
+                    "it may not exist, or needs credentials: " + loginAdvice());
         }
         return status == 404
                 ? failure(Kind.NOT_FOUND, session, "not found" + reason, "check the name and the tag")
@@ -208,6 +208,13 @@ final class RegistryRepository {
                         Kind.UNREACHABLE,
                         message(session, "the registry failed" + reason, "see the registry's log"),
                         refusal);
+    }
+
+    private String loginAdvice() {
+        String registry = RegistryNames.normal(ref.registry());
+        return purpose == RegistryPurpose.TASK || purpose == RegistryPurpose.RESOLVE
+                ? "`muster registry login " + registry + "` stores them in the cluster"
+                : "`muster login " + registry + "` keeps them in ~/.docker/config.json";
     }
 
     /** Tries again after a passing error or a short pause, as far as the purpose allows. */
@@ -296,7 +303,7 @@ final class RegistryRepository {
                         session,
                         pause.reason(),
                         "it is asked again after " + pause.length().toSeconds()
-                                + " s; many registries allow more after a login: deploy with --with-registry-auth"),
+                                + " s; many registries allow more with credentials: " + loginAdvice()),
                 session.left(pause));
     }
 

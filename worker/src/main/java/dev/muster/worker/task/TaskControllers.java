@@ -7,6 +7,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.health.HealthWatch;
+import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -94,6 +95,11 @@ public final class TaskControllers implements AutoCloseable {
                 afterwards.put(task.id(), task);
             }
         }
+    }
+
+    /** The cluster's logins, with which the images of tasks are pulled. */
+    public ClusterLogins logins() {
+        return node.images().logins();
     }
 
     /** Pulls the images of these containers in the background, because updates will need them here soon. */

@@ -8,6 +8,7 @@ import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
+import dev.muster.api.LoginAssignment;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkEndpoint;
@@ -76,6 +77,22 @@ class AssignmentSetTest {
         var after = before.apply(List.of(complete(task("c")), complete(task("d"))));
 
         assertThat(after.tasks()).containsOnlyKeys("c", "d");
+    }
+
+    @Test
+    void loginsAreNotInTheJournal() {
+        var with = set(complete(
+                task("a"),
+                Assignment.newBuilder()
+                        .setLogin(LoginAssignment.newBuilder()
+                                .setRegistry("r.example")
+                                .setAuth("s3cret"))));
+
+        assertThat(with.logins()).containsEntry("r.example", "s3cret");
+        assertThat(with.taskPart() + " " + with.networkPart() + with).doesNotContain("s3cret");
+        assertThat(with.apply(List.of(removal(AssignmentKey.Type.LOGIN, "r.example")))
+                        .logins())
+                .isEmpty();
     }
 
     @Test

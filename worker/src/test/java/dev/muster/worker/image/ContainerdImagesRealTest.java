@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -137,12 +138,30 @@ class ContainerdImagesRealTest {
     }
 
     @Test
+    void pullsWithTheClustersLoginOrElseWithTheServicesCredentials() throws Exception {
+        ImageReference first = registry.push(layout("login"), "team/login:1");
+        ImageReference second = registry.push(layout("own"), "team/own:1");
+        String wrong = TestRegistry.auth("puller", "wrong");
+        try {
+            images.logins().set(Map.of(registry.host(), registry.auth()));
+            assertThat(images.ensure(first, wrong, PullProgress.ignored()).name())
+                    .contains("team/login");
+            images.logins().set(Map.of(registry.host(), wrong));
+            assertThat(images.ensure(second, registry.auth(), PullProgress.ignored())
+                            .name())
+                    .contains("team/own");
+        } finally {
+            images.logins().set(Map.of());
+        }
+    }
+
+    @Test
     void saysWhyAnImageCannotBeHad() throws Exception {
         ImageReference ref = registry.push(layout("denied"), "team/denied:1");
         assertThatThrownBy(() -> images.ensure(ref, "", PullProgress.ignored()))
                 .isInstanceOfSatisfying(
                         ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.UNAUTHORIZED))
-                .hasMessageContaining("--with-registry-auth");
+                .hasMessageContaining("muster registry login");
         assertThatThrownBy(() -> images.ensure(ref, TestRegistry.auth("puller", "wrong"), PullProgress.ignored()))
                 .isInstanceOfSatisfying(
                         ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.UNAUTHORIZED));

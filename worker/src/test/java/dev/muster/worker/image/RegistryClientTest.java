@@ -236,7 +236,7 @@ class RegistryClientTest {
                         ImageFailure.class, each -> assertThat(each.kind()).isEqualTo(Kind.UNAUTHORIZED))
                 .hasMessageContaining(own.host() + "/team/app:1")
                 .hasMessageContaining("UNAUTHORIZED: nope")
-                .hasMessageContaining("--with-registry-auth");
+                .hasMessageContaining("muster registry login");
         assertThat(own.requests()).contains("HEAD /v2/team/app/manifests/1 " + BASIC);
     }
 
@@ -248,7 +248,7 @@ class RegistryClientTest {
                         "{\"username\":\"me\",\"password\":\"secret\",\"serveraddress\":\"registry.example.com\"}"
                                 .getBytes(StandardCharsets.UTF_8));
 
-        assertThatThrownBy(() -> repository(foreign).digest("1")).hasMessageContaining("--with-registry-auth");
+        assertThatThrownBy(() -> repository(foreign).digest("1")).hasMessageContaining("muster registry login");
 
         assertThat(own.requests()).isNotEmpty().allMatch(each -> each.endsWith(" null"));
     }

@@ -1,6 +1,7 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ImageReference;
+import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.image.PullProgress;
@@ -22,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 public final class FakeImages implements ImageService {
     private final Map<String, ImageConfig> present = new ConcurrentHashMap<>();
     private final Map<String, ImageFailure> failing = new ConcurrentHashMap<>();
+    private final ClusterLogins logins = new ClusterLogins();
     private final CountDownLatch never = new CountDownLatch(1);
     final List<String> auths = new CopyOnWriteArrayList<>();
     final CountDownLatch hanging = new CountDownLatch(1);
@@ -57,6 +59,10 @@ public final class FakeImages implements ImageService {
     @Override
     public ImageHandle ensure(ImageReference ref, String registryAuth, PullProgress progress)
             throws InterruptedException {
+        return logins.ask(ref, registryAuth, auth -> pull(ref, auth));
+    }
+
+    private ImageHandle pull(ImageReference ref, String registryAuth) throws InterruptedException {
         auths.add(registryAuth);
         var name = ref.toString();
         if (ref.repository().endsWith("hangs")) {
@@ -68,6 +74,11 @@ public final class FakeImages implements ImageService {
             throw failure;
         }
         return find(ref).orElseThrow(() -> new ImageFailure(ImageFailure.Kind.NOT_FOUND, "No such image: " + name));
+    }
+
+    @Override
+    public ClusterLogins logins() {
+        return logins;
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class LoginCommands {
         return invocation.operands().isEmpty() ? "" : invocation.arguments().first();
     }
 
-    private static String user(Invocation invocation) {
+    static String user(Invocation invocation) {
         String given = invocation.text("username");
         if (!given.isEmpty()) {
             return given;
@@ -72,15 +72,20 @@ public final class LoginCommands {
 
     private static String password(Invocation invocation) {
         String given = invocation.text("password");
-        if (invocation.is("password-stdin")) {
-            if (!given.isEmpty()) {
-                throw new CommandFailure("--password and --password-stdin are mutually exclusive");
-            }
-            return standardInput(invocation);
+        if (given.isEmpty()) {
+            return unseenPassword(invocation);
         }
-        if (!given.isEmpty()) {
-            invocation.console().warn("WARNING! Using --password via the CLI is insecure. Use --password-stdin.");
-            return given;
+        if (invocation.is("password-stdin")) {
+            throw new CommandFailure("--password and --password-stdin are mutually exclusive");
+        }
+        invocation.console().warn("WARNING! Using --password via the CLI is insecure. Use --password-stdin.");
+        return given;
+    }
+
+    /** The password from standard input, or as the answer to a question. */
+    static String unseenPassword(Invocation invocation) {
+        if (invocation.is("password-stdin")) {
+            return standardInput(invocation);
         }
         return Question.secret(invocation.console(), "Password: ")
                 .orElseThrow(() -> new CommandFailure("the terminal would show the password: use --password-stdin"));

@@ -15,6 +15,8 @@ public final class Examples {
         muster node update --label-add type=database node-2
         muster node update --availability drain node-2
         muster node upgrade --package ./packages --ssh-user admin
+        muster registry login registry.example.com --username ci --password-stdin
+        muster registry login 123456789012.dkr.ecr.eu-west-1.amazonaws.com --helper ecr-login
         muster secret create db_password ./password.txt
         muster secret update db_password ./new-password.txt
         muster config create web.conf ./nginx.conf
@@ -33,7 +35,7 @@ public final class Examples {
         muster service update --force web
         muster stack config -c docker-stack.yml
         muster stack deploy -c docker-stack.yml shop
-        muster stack deploy -c docker-stack.yml --prune --with-registry-auth shop
+        muster stack deploy -c docker-stack.yml --prune shop
         muster stack diff -c docker-stack.yml shop
         muster swarm backup /var/backups/muster
         muster swarm init --advertise-addr 192.168.1.10

@@ -183,6 +183,8 @@ public final class Completions {
         return switch (group + " " + command) {
             case "swarm join-token" -> given.isEmpty() ? Stream.of("worker", "manager") : Stream.empty();
             case "completion completion" -> given.isEmpty() ? Stream.of("bash", "zsh") : Stream.empty();
+            case "registry login", "registry logout" ->
+                names.of("registry").stream().filter(name -> !given.contains(name));
             case "service scale" -> names.of("service").stream().map(name -> name + "=");
             case "rmi rmi", "save save", "image save" ->
                 names.of("image").stream().filter(name -> !given.contains(name));

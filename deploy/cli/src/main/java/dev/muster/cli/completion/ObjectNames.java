@@ -1,11 +1,13 @@
 package dev.muster.cli.completion;
 
 import dev.muster.api.ApiClient;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.ListClientsRequest;
 import dev.muster.api.ListConfigsRequest;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNodesRequest;
+import dev.muster.api.ListRegistryLoginsRequest;
 import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListUsersRequest;
@@ -49,6 +51,13 @@ final class ObjectNames {
                             .getClientsList()
                             .stream()
                             .map(ApiClient::getName)
+                            .toList();
+                case "registry" ->
+                    daemon
+                            .call(ControlCalls.listRegistryLogins(), ListRegistryLoginsRequest.getDefaultInstance())
+                            .getLoginsList()
+                            .stream()
+                            .map(ClusterLogin::getId)
                             .toList();
                 case "user" ->
                     daemon.call(ControlCalls.listUsers(), ListUsersRequest.getDefaultInstance()).getUsersList().stream()

@@ -1,5 +1,6 @@
 package dev.muster.node.api;
 
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NodeCalls;
 import dev.muster.api.NodeRole;
@@ -32,6 +33,8 @@ import dev.muster.node.metrics.CountedAccess;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.rpc.RpcCode;
 import dev.muster.worker.container.Containers;
+import dev.muster.worker.image.ClusterLogins;
+import dev.muster.worker.image.ResolvedImage;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -82,7 +85,8 @@ final class ApiRoutes {
         new DockerVolumes(worker.volumes(), clock, host.sources().random().split()).addTo(router);
         new DockerImages(worker.userImages(), () -> imagesOfServices(part), clock, worker.events()).addTo(router);
         new DockerTransfers(worker.userImages(), worker.events()).addTo(router);
-        new DockerRegistries(host.images()::find, host.images()::login).addTo(router);
+        new DockerRegistries((image, auth) -> distribution(host, part, image, auth), host.images()::login)
+                .addTo(router);
         new DockerSystem(node::nodeInfo, () -> LocalStatus.version(host), () -> cluster(part), clock).addTo(router);
         return router;
     }
@@ -108,6 +112,13 @@ final class ApiRoutes {
                         host.facts().hostname(),
                         host.sources().clock(),
                         write -> Thread.ofVirtual().name("audit").start(write)));
+    }
+
+    /** Docker's clients pin a service's image themselves, so a manager asks for them with the cluster's login. */
+    private static ResolvedImage distribution(Host host, ClusterPart part, String image, String auth) {
+        var login = part.manager().flatMap(manager -> manager.states().current().loginFor(image));
+        return ClusterLogins.ask(
+                login.map(ClusterLogin::getAuth), auth, each -> host.images().find(image, each));
     }
 
     private static Optional<Set<String>> imagesOfServices(ClusterPart part) {

@@ -1,6 +1,9 @@
 package dev.muster.node.host;
 
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.registry.Credentials;
+import dev.muster.manager.registry.LoginFailure;
+import dev.muster.manager.registry.RegistryAccess;
 import dev.muster.worker.image.DigestResolver;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.image.ImageService;
@@ -19,13 +22,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Queries registries through the worker's client, with a timeout. The manager uses it to pin tags. Thread-safe. */
-public final class RegistryDigests implements ImageResolver, AutoCloseable {
+public final class RegistryDigests implements ImageResolver, RegistryAccess, AutoCloseable {
     /** Shorter than a client's request timeout, so that a hanging registry causes a warning, not a failure. */
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
+
+    /** Together with the check that follows, shorter than a client's request timeout. */
+    private static final Duration HELPER_TIMEOUT = Duration.ofSeconds(15);
 
     private final RegistryClient registries;
     private final UserImages here;
     private final DigestResolver digests;
+    private final CredentialPrograms helpers =
+            new CredentialPrograms(System.getenv().getOrDefault("PATH", ""), HELPER_TIMEOUT);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     RegistryDigests(RegistryClient registries, UserImages here) {
@@ -41,6 +49,9 @@ public final class RegistryDigests implements ImageResolver, AutoCloseable {
             return new Resolved(found.ref().familiar(), found.platforms());
         } catch (ImageFailure failure) {
             var reason = String.valueOf(failure.getMessage());
+            if (failure.kind() == ImageFailure.Kind.UNAUTHORIZED) {
+                return new Refused(reason);
+            }
             return failure.kind() == ImageFailure.Kind.NOT_FOUND ? new Missing(reason) : new Unresolved(reason);
         }
     }
@@ -80,6 +91,29 @@ public final class RegistryDigests implements ImageResolver, AutoCloseable {
             registries.login(registry, registryAuth);
             return registry;
         });
+    }
+
+    @Override
+    public RegistryAccess access() {
+        return this;
+    }
+
+    @Override
+    public void check(String registry, String auth) {
+        try {
+            login(registry, auth);
+        } catch (ImageFailure failure) {
+            throw new LoginFailure(
+                    failure.kind() == ImageFailure.Kind.UNAUTHORIZED
+                            ? LoginFailure.Kind.REFUSED
+                            : LoginFailure.Kind.UNREACHABLE,
+                    String.valueOf(failure.getMessage()));
+        }
+    }
+
+    @Override
+    public Credentials fromHelper(String helper, String registry) {
+        return helpers.get(helper, registry);
     }
 
     private <T> T ask(String who, Callable<T> question) {

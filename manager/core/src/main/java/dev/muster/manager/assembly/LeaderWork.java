@@ -19,6 +19,8 @@ import dev.muster.manager.membership.MembershipUpdater;
 import dev.muster.manager.metrics.TaskWatch;
 import dev.muster.manager.metrics.TimedLoop;
 import dev.muster.manager.orchestrator.Orchestrators;
+import dev.muster.manager.registry.LoginCheck;
+import dev.muster.manager.registry.LoginRenewer;
 import dev.muster.manager.scheduler.Schedulers;
 import dev.muster.pki.TlsContexts;
 import java.util.List;
@@ -57,6 +59,7 @@ record LeaderWork(
         new EpochWatch(term, members, tls, loops, () -> context.failed().accept(new ManagerSuperseded())).begin();
         new FullDiskHandover(term, members, members, tls, loops).begin();
         new FeatureLevelRaiser(term, nodeId, config.featureLevel(), tls, loops, clock).begin();
+        LoginRenewer.begin(term, new LoginCheck(context.images().access(), clock));
         dispatcher.begin(term);
         logs.begin(term);
         firstTerm.begun();

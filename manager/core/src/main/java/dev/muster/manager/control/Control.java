@@ -12,10 +12,12 @@ import dev.muster.manager.control.node.Clusters;
 import dev.muster.manager.control.node.Nodes;
 import dev.muster.manager.control.payload.Configs;
 import dev.muster.manager.control.payload.Secrets;
+import dev.muster.manager.control.registry.RegistryLogins;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.ImageResolver;
+import dev.muster.manager.control.service.LoginResolver;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.control.service.Tasks;
 import dev.muster.manager.control.stack.Stacks;
@@ -25,6 +27,7 @@ import dev.muster.manager.control.user.Invitations;
 import dev.muster.manager.control.user.SharedDashboard;
 import dev.muster.manager.control.user.Users;
 import dev.muster.manager.login.Passwords;
+import dev.muster.manager.registry.LoginCheck;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.Proposer;
 import dev.muster.manager.trust.ApiSigner;
@@ -46,6 +49,7 @@ public record Control(
         Tasks tasks,
         Secrets secrets,
         Configs configs,
+        RegistryLogins registries,
         Networks networks,
         Volumes volumes,
         PortProbes ports,
@@ -76,7 +80,7 @@ public record Control(
             RandomGenerator random,
             SecureRandom secureRandom) {
         var transactions = new Transactions(proposer, states, clock);
-        var pins = new ImagePins(images);
+        var pins = new ImagePins(new LoginResolver(images, states, proposer, clock));
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
         return new Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), secureRandom),
@@ -85,6 +89,7 @@ public record Control(
                 new Tasks(transactions),
                 new Secrets(transactions, clock, random),
                 new Configs(transactions, clock, random),
+                new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new Networks(transactions, random),
                 new Volumes(transactions, nodes),
                 new PortProbes(transactions, nodes),

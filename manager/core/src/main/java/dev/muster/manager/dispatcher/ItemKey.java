@@ -21,6 +21,10 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
         return new ItemKey(AssignmentKey.Type.CONFIG, id);
     }
 
+    static ItemKey login(String registry) {
+        return new ItemKey(AssignmentKey.Type.LOGIN, registry);
+    }
+
     static ItemKey network(String id) {
         return new ItemKey(AssignmentKey.Type.NETWORK, id);
     }
@@ -44,6 +48,7 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
             case REVISION -> revision(item.getRevision().getId());
             case SECRET -> secret(item.getSecret().getId());
             case CONFIG -> config(item.getConfig().getId());
+            case LOGIN -> login(item.getLogin().getRegistry());
             case NETWORK -> network(item.getNetwork().getNetwork().getId());
             case PEER -> peer(item.getPeer().getNetworkId(), item.getPeer().getNodeId());
             case ENDPOINT ->

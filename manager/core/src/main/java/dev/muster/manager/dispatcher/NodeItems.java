@@ -2,8 +2,9 @@ package dev.muster.manager.dispatcher;
 
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentKey;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
-import dev.muster.api.Ids;
+import dev.muster.api.LoginAssignment;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.Node;
@@ -13,6 +14,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,13 +24,15 @@ import java.util.stream.Collectors;
 /**
  * The items that are sent to one node only: its tasks, the objects that they are made from, and its own addresses. A
  * secret or config goes only to nodes that have a task which names it and has not ended; a revision, which may hold
- * registry credentials, only to nodes that have a task made from it, or one that is updated to it next. Pure.
+ * registry credentials, only to nodes that have a task made from it, or one that is updated to it next. A login
+ * goes only to nodes with a task that has not ended and has, or gets next, an image of that registry. Pure.
  */
 final class NodeItems {
     private NodeItems() {}
 
     static SortedMap<ItemKey, Assignment> of(ClusterState state, String nodeId) {
         var items = new TreeMap<ItemKey, Assignment>();
+        var images = new HashSet<String>();
         for (var task : state.tasksByNode(nodeId).values()) {
             if (visible(task)) {
                 items.put(
@@ -40,10 +44,18 @@ final class NodeItems {
                         Assignment.newBuilder().setRevision(revision).build());
                 if (!TaskStates.ended(task)) {
                     addFiles(state, revision, items);
-                    addNextRevision(state, task, items);
+                    images.add(image(revision));
+                    nextRevision(state, task).ifPresent(next -> {
+                        items.put(
+                                ItemKey.revision(next.getId()),
+                                Assignment.newBuilder().setRevision(next).build());
+                        images.add(image(next));
+                    });
                 }
             }
         }
+        images.forEach(image ->
+                state.loginFor(image).ifPresent(login -> items.put(ItemKey.login(login.getId()), assignment(login))));
         state.node(nodeId).ifPresent(node -> addNetworks(state, node, items));
         return items;
     }
@@ -94,13 +106,22 @@ final class NodeItems {
     }
 
     /** The revision whose image the node may pull while the update is busy with other slots. */
-    private static void addNextRevision(ClusterState state, Task task, SortedMap<ItemKey, Assignment> items) {
-        if (task.getNextRevision() != 0) {
-            Optional.ofNullable(state.revisions().get(Ids.revision(task.getServiceId(), task.getNextRevision())))
-                    .ifPresent(next -> items.put(
-                            ItemKey.revision(next.getId()),
-                            Assignment.newBuilder().setRevision(next).build()));
-        }
+    private static Optional<ServiceRevision> nextRevision(ClusterState state, Task task) {
+        return task.getNextRevision() == 0
+                ? Optional.empty()
+                : state.revision(task.getServiceId(), task.getNextRevision());
+    }
+
+    private static String image(ServiceRevision revision) {
+        return revision.getTask().getContainer().getImage();
+    }
+
+    /** The part of a login that nodes need. */
+    static Assignment assignment(ClusterLogin login) {
+        return Assignment.newBuilder()
+                .setLogin(
+                        LoginAssignment.newBuilder().setRegistry(login.getId()).setAuth(login.getAuth()))
+                .build();
     }
 
     private static void addFiles(ClusterState state, ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +63,24 @@ record TableChanges(
         touched.ids(Kind.KIND_NODE).forEach(collector::node);
         touched.ids(Kind.KIND_SERVICE).forEach(collector::service);
         collector.names(touched.ids(Kind.KIND_SERVICE));
-        return new TableChanges(false, touched.nodes(), ids, collector.tables);
+        return new TableChanges(false, nodes(update), ids, collector.tables);
+    }
+
+    /** The touched nodes, and those with tasks from a registry whose credentials have changed. */
+    private static Set<String> nodes(ClusterStates.Update update) {
+        var pulling = update.touched().ids(Kind.KIND_REGISTRY).stream()
+                .filter(registry -> !login(update.before(), registry).equals(login(update.after(), registry)))
+                .flatMap(registry -> nodesUsing(update.after(), ObjectKey.registry(registry)).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (pulling.isEmpty()) {
+            return update.touched().nodes();
+        }
+        pulling.addAll(update.touched().nodes());
+        return pulling;
+    }
+
+    private static Optional<Assignment> login(ClusterState state, String registry) {
+        return Optional.ofNullable(state.logins().get(registry)).map(NodeItems::assignment);
     }
 
     /**
@@ -84,6 +102,10 @@ record TableChanges(
             return state.nodesIn(key.id()).keySet();
         }
         var used = key.type() == AssignmentKey.Type.SECRET ? ObjectKey.secret(key.id()) : ObjectKey.config(key.id());
+        return nodesUsing(state, used);
+    }
+
+    private static Collection<String> nodesUsing(ClusterState state, ObjectKey used) {
         return state.revisionsUsing(used).values().stream()
                 .map(ServiceRevision::getServiceId)
                 .distinct()

@@ -63,6 +63,15 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.listConfigs(), (control, q) -> control.configs().list(q));
         on(ControlCalls.updateConfig(), (control, q) -> control.configs().update(q));
         on(ControlCalls.removeConfig(), (control, q) -> control.configs().remove(q));
+        onBehalf(
+                ControlCalls.setRegistryLogin(),
+                (calls, q) -> calls.control.registries().set(q, calls.caller.role()));
+        on(
+                ControlCalls.listRegistryLogins(),
+                (control, q) -> control.registries().list(q));
+        on(
+                ControlCalls.removeRegistryLogin(),
+                (control, q) -> control.registries().remove(q));
         on(ControlCalls.createNetwork(), (control, q) -> control.networks().create(q));
         on(ControlCalls.removeNetwork(), (control, q) -> control.networks().remove(q));
         on(ControlCalls.listVolumes(), (control, q) -> control.volumes().list(q));

@@ -3,12 +3,14 @@ package dev.muster.manager.state;
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.RegistryNames;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -213,6 +215,18 @@ public final class ClusterState {
         return table(Kind.KIND_STACK);
     }
 
+    /** The logins to registries, by the registry's canonical name. */
+    public SortedMap<String, ClusterLogin> logins() {
+        return table(Kind.KIND_REGISTRY);
+    }
+
+    /** The login to the registry of an image. */
+    public Optional<ClusterLogin> loginFor(String image) {
+        return logins().isEmpty()
+                ? Optional.empty()
+                : RegistryNames.ofImage(image).map(name -> logins().get(name));
+    }
+
     /** All objects of a kind. */
     public SortedMap<String, Message> objects(Kind kind) {
         return table(kind);
@@ -301,12 +315,12 @@ public final class ClusterState {
         return indexes.addresses().of(networkId);
     }
 
-    /** Services whose current spec has the network, secret, config or volume (by name), pending deletion or not. */
+    /** Services whose current spec has the network, secret, config, volume or registry, pending deletion or not. */
     public SortedMap<String, Service> servicesUsing(ObjectKey key) {
         return indexes.references().users().at(key);
     }
 
-    /** Revisions that name the network, secret or config, by id. */
+    /** Revisions that name the network, secret, config or registry, by id. */
     public SortedMap<String, ServiceRevision> revisionsUsing(ObjectKey key) {
         return indexes.references().revisions().at(key);
     }

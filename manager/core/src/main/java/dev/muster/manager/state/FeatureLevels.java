@@ -54,6 +54,9 @@ public final class FeatureLevels {
     /** Stopped services: an older leader would run their tasks. */
     private static final int STOPPED_SERVICES = 7;
 
+    /** Logins to registries: an older manager cannot read that kind of object. */
+    private static final int REGISTRY_LOGINS = 7;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -67,6 +70,9 @@ public final class FeatureLevels {
     private static int needed(Change change) {
         if (change.getObject().getService().hasStopped()) {
             return STOPPED_SERVICES;
+        }
+        if (change.getObject().hasRegistry()) {
+            return REGISTRY_LOGINS;
         }
         if (givesRole(change, "deployer")) {
             return DEPLOYERS;

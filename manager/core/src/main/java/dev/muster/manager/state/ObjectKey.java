@@ -44,6 +44,10 @@ public record ObjectKey(Kind kind, String id) implements Comparable<ObjectKey> {
         return new ObjectKey(Kind.KIND_CONFIG, id);
     }
 
+    public static ObjectKey registry(String name) {
+        return new ObjectKey(Kind.KIND_REGISTRY, name);
+    }
+
     public static ObjectKey cluster(String id) {
         return new ObjectKey(Kind.KIND_CLUSTER, id);
     }

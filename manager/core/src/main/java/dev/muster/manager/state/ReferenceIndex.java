@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
+import dev.muster.api.RegistryNames;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskSpec;
@@ -93,12 +94,12 @@ record ReferenceIndex(
     private Index<ObjectKey, ServiceRevision> revisions(@Nullable Message before, @Nullable Message after) {
         var changed = revisions;
         if (before instanceof ServiceRevision revision) {
-            for (var used : references(revision.getTask())) {
+            for (var used : used(revision.getTask())) {
                 changed = changed.minus(used, revision.getId());
             }
         }
         if (after instanceof ServiceRevision revision) {
-            for (var used : references(revision.getTask())) {
+            for (var used : used(revision.getTask())) {
                 changed = changed.plus(used, revision.getId(), revision);
             }
         }
@@ -113,12 +114,21 @@ record ReferenceIndex(
                 .values();
     }
 
-    /** What the service refers to, and its volumes, which are no stored objects. */
+    /** What the service refers to, its registry, and its volumes, which are no stored objects. */
     private static SortedSet<ObjectKey> used(Service service) {
-        var keys = references(service);
+        var keys = used(service.getSpec().getTask());
         service.getSpec().getTask().getContainer().getMountsList().stream()
                 .filter(mount -> mount.getType() == Mount.Type.VOLUME)
                 .forEach(mount -> add(keys, Kind.KIND_VOLUME, mount.getSource()));
+        return keys;
+    }
+
+    /** What the spec refers to, and the registry of its image, which need not have a login. */
+    private static SortedSet<ObjectKey> used(TaskSpec task) {
+        var keys = references(task);
+        RegistryNames.ofImage(task.getContainer().getImage())
+                .map(ObjectKey::registry)
+                .ifPresent(key -> keys.add(key));
         return keys;
     }
 

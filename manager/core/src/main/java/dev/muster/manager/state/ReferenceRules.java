@@ -120,6 +120,7 @@ final class ReferenceRules {
                     KIND_AUDIT,
                     KIND_USER,
                     KIND_STACK,
+                    KIND_REGISTRY,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}
         }

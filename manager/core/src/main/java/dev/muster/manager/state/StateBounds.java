@@ -58,6 +58,7 @@ public final class StateBounds {
             Kind.KIND_CONFIG,
             Kind.KIND_VOLUME,
             Kind.KIND_USER,
+            Kind.KIND_REGISTRY,
             Kind.KIND_STACK);
 
     private StateBounds() {}

@@ -3,6 +3,7 @@ package dev.muster.manager.state;
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
@@ -39,6 +40,7 @@ public final class StoredObjects {
             case AUDIT -> stored.getAudit();
             case USER -> stored.getUser();
             case STACK -> stored.getStack();
+            case REGISTRY -> stored.getRegistry();
             case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of a kind unknown here");
         };
     }
@@ -58,6 +60,7 @@ public final class StoredObjects {
             case AuditEntry entry -> stored.setAudit(entry).build();
             case User user -> stored.setUser(user).build();
             case Stack stack -> stored.setStack(stack).build();
+            case ClusterLogin login -> stored.setRegistry(login).build();
             default -> throw notStored(object);
         };
     }
@@ -76,6 +79,7 @@ public final class StoredObjects {
             case AuditEntry entry -> new ObjectKey(Kind.KIND_AUDIT, entry.getId());
             case User user -> new ObjectKey(Kind.KIND_USER, user.getId());
             case Stack stack -> new ObjectKey(Kind.KIND_STACK, stack.getId());
+            case ClusterLogin login -> ObjectKey.registry(login.getId());
             default -> throw notStored(object);
         };
     }
@@ -94,6 +98,7 @@ public final class StoredObjects {
             case AuditEntry entry -> entry.getMeta();
             case User user -> user.getMeta();
             case Stack stack -> stack.getMeta();
+            case ClusterLogin login -> login.getMeta();
             default -> throw notStored(object);
         };
     }
@@ -112,6 +117,7 @@ public final class StoredObjects {
             case AuditEntry entry -> entry.toBuilder().setMeta(meta).build();
             case User user -> user.toBuilder().setMeta(meta).build();
             case Stack stack -> stack.toBuilder().setMeta(meta).build();
+            case ClusterLogin login -> login.toBuilder().setMeta(meta).build();
             default -> throw notStored(object);
         };
     }

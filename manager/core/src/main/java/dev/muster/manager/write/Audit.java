@@ -6,6 +6,7 @@ import dev.muster.api.AuditSubject;
 import dev.muster.api.AuditText;
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
@@ -94,6 +95,7 @@ final class Audit {
             case Network network -> network.getSpec().getAnnotations().getName();
             case Node node -> node.getDescription().getHostname();
             case Stack stack -> stack.getId();
+            case ClusterLogin login -> login.getId();
             default -> StoredObjects.uniqueName(object);
         };
         return AuditSubject.newBuilder()

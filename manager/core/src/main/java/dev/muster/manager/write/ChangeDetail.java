@@ -3,6 +3,7 @@ package dev.muster.manager.write;
 import com.google.protobuf.Message;
 import dev.muster.api.ApiClient;
 import dev.muster.api.Cluster;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.FieldChange;
 import dev.muster.api.Node;
@@ -27,6 +28,10 @@ final class ChangeDetail {
 
     /** @param before empty if the object is created */
     static List<String> of(ClusterState state, Optional<Message> before, Message after) {
+        if (after instanceof ClusterLogin login) {
+            return List.of(
+                    login.getHelper().isEmpty() ? "user: " + login.getUsername() : "helper: " + login.getHelper());
+        }
         if (before.isEmpty()) {
             return switch (after) {
                 case User user -> List.of("role: " + user.getRole());

@@ -48,6 +48,7 @@ final class Actions {
         NodeActions.addTo(actions);
         ObjectActions.addTo(actions);
         PayloadActions.addTo(actions);
+        RegistryActions.addTo(actions);
         ClusterActions.addTo(actions);
         UserActions.addTo(actions);
         AccountActions.addTo(actions);

@@ -14,6 +14,7 @@ import dev.muster.manager.dashboard.page.JtenodesGenerated;
 import dev.muster.manager.dashboard.page.JteoverviewGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadsGenerated;
+import dev.muster.manager.dashboard.page.JteregistriesGenerated;
 import dev.muster.manager.dashboard.page.JteserviceGenerated;
 import dev.muster.manager.dashboard.page.JteservicesGenerated;
 import dev.muster.manager.dashboard.page.JtestackGenerated;
@@ -42,6 +43,7 @@ import dev.muster.manager.dashboard.view.PageView;
 import dev.muster.manager.dashboard.view.PayloadView;
 import dev.muster.manager.dashboard.view.PayloadsView;
 import dev.muster.manager.dashboard.view.Query;
+import dev.muster.manager.dashboard.view.RegistriesView;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.ServicesView;
 import dev.muster.manager.dashboard.view.StackView;
@@ -125,6 +127,13 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                 ? render(JtepayloadsGenerated::render, PayloadsView.of(model, kind, request.query()))
                 : render(
                         JtepayloadGenerated::render, ObjectKey.word(kind), PayloadView.of(model, kind, request.name()));
+    }
+
+    String registries() {
+        if (!isList()) {
+            throw new HttpFailure(404, "There is no page /registries/" + request.name());
+        }
+        return render(JteregistriesGenerated::render, RegistriesView.of(model, request.query()));
     }
 
     String volumes() {

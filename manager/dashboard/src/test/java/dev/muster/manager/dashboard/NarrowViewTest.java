@@ -6,6 +6,7 @@ import dev.muster.api.Actor;
 import dev.muster.api.Annotations;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.Kind;
@@ -61,6 +62,7 @@ class NarrowViewTest {
             "secrets/shop_key",
             "configs",
             "configs/shop_conf",
+            "registries",
             "volumes",
             "volumes/shop_data",
             "users/ann",
@@ -148,6 +150,7 @@ class NarrowViewTest {
         cluster.nodes(2);
         cluster.put(
                 User.newBuilder().setId("u1").setName("ann").setRole("admin").build());
+        cluster.put(ClusterLogin.newBuilder().setId("docker.io").build());
         cluster.create(Specs.replicated("web", 2));
         cluster.run(Duration.ofSeconds(5));
         ClusterState withoutShop = cluster.state();

@@ -1,6 +1,7 @@
 package dev.muster.manager.control.request;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.ClusterLogin;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
@@ -16,6 +17,10 @@ public final class Redaction {
         var shown = secret.toBuilder();
         shown.getSpecBuilder().clearData();
         return shown.build();
+    }
+
+    public static ClusterLogin shown(ClusterLogin login) {
+        return login.toBuilder().clearAuth().build();
     }
 
     public static Service shown(Service service) {

@@ -5,6 +5,7 @@ import dev.muster.api.Platform;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.ImageResolver.Missing;
+import dev.muster.manager.control.service.ImageResolver.Refused;
 import dev.muster.manager.control.service.ImageResolver.Resolved;
 import dev.muster.manager.control.service.ImageResolver.Unresolved;
 import java.util.List;
@@ -115,6 +116,7 @@ public final class ImagePins {
                         Optional.of(missing.reason() + ". If the nodes have it already, add --no-resolve-image"
                                 + " (with stack deploy: --resolve-image never)"),
                         true);
+            case Refused refused -> new Pinned(spec, Optional.of(warning(image, refused.reason())), false);
             case Unresolved unresolved -> new Pinned(spec, Optional.of(warning(image, unresolved.reason())), false);
         };
     }

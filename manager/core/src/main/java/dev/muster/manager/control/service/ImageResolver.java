@@ -1,6 +1,7 @@
 package dev.muster.manager.control.service;
 
 import dev.muster.api.Platform;
+import dev.muster.manager.registry.RegistryAccess;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +24,11 @@ public interface ImageResolver {
         return Optional.empty();
     }
 
+    /** How logins are checked at the same registries. */
+    default RegistryAccess access() {
+        return RegistryAccess.NONE;
+    }
+
     sealed interface Resolution {}
 
     /**
@@ -43,6 +49,9 @@ public interface ImageResolver {
      * @param reason names the image and the registry
      */
     record Missing(String reason) implements Resolution {}
+
+    /** The registry wants other credentials. The image is used by its tag: nodes may have it, or have a mirror. */
+    record Refused(String reason) implements Resolution {}
 
     /** The registry gave no answer. The image is used by its tag, and each node that cannot pull it reports that. */
     record Unresolved(String reason) implements Resolution {}

@@ -1,0 +1,122 @@
+package dev.muster.cli.auth;
+
+import dev.muster.api.ClusterLogin;
+import dev.muster.api.ControlCalls;
+import dev.muster.api.ListRegistryLoginsRequest;
+import dev.muster.api.RemoveRegistryLoginRequest;
+import dev.muster.api.SetRegistryLoginRequest;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.EachOf;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.Listing;
+import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.output.Row;
+import java.time.Instant;
+import java.util.List;
+
+/** The commands of {@code muster registry}: the logins that the cluster keeps. */
+public final class RegistryCommands {
+    private static final Listing LISTING = Listing.columns(
+            "Registry",
+            "REGISTRY",
+            "User",
+            "USER",
+            "Helper",
+            "HELPER",
+            "LastSuccess",
+            "LAST SUCCESS",
+            "LastError",
+            "LAST ERROR");
+
+    private RegistryCommands() {}
+
+    public static List<Command> commands() {
+        return List.of(
+                Command.of(
+                        "login",
+                        "[OPTIONS] REGISTRY",
+                        "Store a login with which all services pull from a registry",
+                        RegistryCommands::loginFlags,
+                        RegistryCommands::login),
+                Command.of(
+                        "logout",
+                        "REGISTRY [REGISTRY...]",
+                        "Remove logins from the cluster",
+                        Flags::none,
+                        RegistryCommands::logout),
+                Command.of(
+                                "ls",
+                                "[OPTIONS]",
+                                "List the cluster's logins, and the result of their last check",
+                                () -> new Flags().format().quiet("Show registries only"),
+                                RegistryCommands::list)
+                        .alias("list"));
+    }
+
+    private static Flags loginFlags() {
+        return new Flags()
+                .text("helper", "Get the credentials from the managers' program docker-credential-NAME, and renew them")
+                .bool("no-check", "Store the login without asking the registry")
+                .bool("password-stdin", "Read the password from standard input")
+                .text("username", 'u', "User");
+    }
+
+    private static int login(Invocation invocation) {
+        var request = SetRegistryLoginRequest.newBuilder()
+                .setName(invocation.arguments().first())
+                .setHelper(invocation.text("helper"))
+                .setNoCheck(invocation.is("no-check"));
+        if (request.getHelper().isEmpty()) {
+            if (!invocation.is("password-stdin")
+                    && !invocation.console().terminal().in()) {
+                throw new CommandFailure("there is no terminal to ask on: use --username and --password-stdin");
+            }
+            request.setUsername(LoginCommands.user(invocation)).setPassword(LoginCommands.unseenPassword(invocation));
+        } else if (!invocation.text("username").isEmpty() || invocation.is("password-stdin")) {
+            throw new CommandFailure(
+                    "--helper gives the user and the password: leave out --username and --password-stdin");
+        }
+        var login = invocation
+                .call(ControlCalls.setRegistryLogin(), request.build())
+                .getLogin();
+        invocation.print("The cluster logs in to " + login.getId() + " as " + login.getUsername()
+                + (request.getNoCheck() ? ". The login was not checked." : "."));
+        return 0;
+    }
+
+    private static int logout(Invocation invocation) {
+        return EachOf.run(invocation, name -> {
+            var removed = invocation.call(
+                    ControlCalls.removeRegistryLogin(),
+                    RemoveRegistryLoginRequest.newBuilder().setName(name).build());
+            invocation.print(removed.getRegistry());
+            if (removed.getServicesCount() > 0) {
+                invocation
+                        .console()
+                        .warn("These services keep running, but can now pull only public images from "
+                                + removed.getRegistry() + ": " + String.join(", ", removed.getServicesList()));
+            }
+        });
+    }
+
+    private static int list(Invocation invocation) {
+        var found = invocation.call(ControlCalls.listRegistryLogins(), ListRegistryLoginsRequest.getDefaultInstance());
+        Instant now = invocation.now();
+        return LISTING.list(invocation, "", found.getLoginsList(), ClusterLogin::getId, login -> row(login, now));
+    }
+
+    private static Row row(ClusterLogin login, Instant now) {
+        var status = login.getStatus();
+        return Row.of(
+                "Registry", login.getId(),
+                "User", login.getUsername(),
+                "Helper", login.getHelper(),
+                "LastSuccess", status.hasSucceededAt() ? RelativeTime.ago(status.getSucceededAt(), now) : "never",
+                "LastError",
+                        status.getError().isEmpty()
+                                ? ""
+                                : RelativeTime.ago(status.getCheckedAt(), now) + ": " + status.getError());
+    }
+}

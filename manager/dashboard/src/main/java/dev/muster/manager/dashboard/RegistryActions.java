@@ -1,0 +1,39 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.RemoveRegistryLoginRequest;
+import dev.muster.api.SetRegistryLoginRequest;
+import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.gate.Calls;
+
+/** Actions on the cluster's logins to registries. One request. */
+record RegistryActions(Calls calls) {
+
+    static void addTo(Actions actions) {
+        actions.of(RegistryActions::new, "registry")
+                .add("set-registry-login", ControlCalls.setRegistryLogin().rule(), RegistryActions::set)
+                .add("remove-registry-login", ControlCalls.removeRegistryLogin().rule(), RegistryActions::remove);
+    }
+
+    private Outcome set(Form form) {
+        var request = SetRegistryLoginRequest.newBuilder()
+                .setName(form.text("registry"))
+                .setUsername(form.optional("username").orElse(""))
+                .setPassword(form.has("password") ? form.text("password") : "")
+                .setHelper(form.optional("helper").orElse(""))
+                .setNoCheck(form.has("no-check"))
+                .setReplaces(form.number("serial"));
+        var login = calls.call(ControlCalls.setRegistryLogin(), request.build()).getLogin();
+        return new Done("The cluster logs in to " + login.getId() + " as " + login.getUsername()
+                + (request.getNoCheck() ? ". The login was not checked." : "."));
+    }
+
+    private Outcome remove(Form form) {
+        form.requireConfirmation(form.text("registry"));
+        var request = RemoveRegistryLoginRequest.newBuilder()
+                .setName(form.text("registry"))
+                .setSerial(form.number("serial"));
+        var removed = calls.call(ControlCalls.removeRegistryLogin(), request.build());
+        return new Done("The login to " + removed.getRegistry() + " is removed.");
+    }
+}

@@ -1,0 +1,45 @@
+@import dev.muster.manager.dashboard.view.Frame
+@import dev.muster.manager.dashboard.view.RegistriesView
+@import dev.muster.rpc.UserRole
+@param Frame frame
+@param RegistriesView view
+!{var old = view.replaced();}
+!{var user = old.filter(row -> row.helper().isEmpty()).map(row -> row.user()).orElse("");}
+!{var command = "muster registry login {registry} {username?--username $} {helper?--helper $} {no-check?--no-check}";}
+<section class="section">
+  @template.heading(
+    title = old.isPresent() ? "Replace the login" : "Add a login",
+    note = "All services pull with it. No task restarts.")
+  @if(frame.may(UserRole.OPERATOR))
+    <form id="${view.formKey()}" class="stack logins" data-path="/do/set-registry-login" data-keep="${view.formKey()}">
+      <div class="form">
+        <input type="hidden" name="serial" value="${old.map(row -> row.serial()).orElse(0L)}">
+        <label>
+          Registry
+          <input name="registry" value="${view.asked()}" placeholder="registry.example.com" autocomplete="off"
+                 readonly="${old.isPresent()}" required>
+        </label>
+        <label>User <input name="username" value="${user}" autocomplete="off"></label>
+        <label>Password or token <input name="password" type="password" autocomplete="new-password"></label>
+        @if(frame.may(UserRole.ADMIN))
+          <label>
+            Or a credential helper on the managers
+            <input name="helper" value="${old.map(row -> row.helper()).orElse("")}" placeholder="such as ecr-login"
+                   autocomplete="off">
+          </label>
+        @endif
+        <label class="check"><input type="checkbox" name="no-check" value="1"> Store it without a check</label>
+      </div>
+      @template.command(text = command, pattern = command)
+      <p class="error" role="alert" hidden></p>
+      <div class="actions">
+        <button class="primary">${old.isPresent() ? "Replace" : "Add"} the login</button>
+        @if(!view.asked().isEmpty())
+          <a class="btn" href="/registries">Close</a>
+        @endif
+      </div>
+    </form>
+  @else
+    <p class="muted">This needs the role operator.</p>
+  @endif
+</section>
