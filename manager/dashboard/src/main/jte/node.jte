@@ -90,6 +90,7 @@
         </tbody>
       </table>
     </section>
+    @template.nodeDisk(view = view, may = frame.may(UserRole.OPERATOR))
     <section class="section">
       @template.heading(title = "Labels", note = "Placement constraints choose nodes by them.")
       <div class="stack">

@@ -40,7 +40,10 @@
                     <form data-path="/do/volume-size">
                       @template.fields(fields = location.fields())
                       <button class="plain">Size</button><%--
-                    --%></form><button class="plain" data-dialog="remove-${location.node().id()}">Remove…</button>
+                    --%></form><form data-path="/do/check-volume">
+                      @template.fields(fields = location.fields())
+                      <button class="plain">Remove…</button>
+                    </form>
                   @endif</td>
                 </tr>
               @endfor
@@ -56,26 +59,4 @@
       @template.heading(title = "Used by")
       <div>@template.usedBy(users = view.users())</div>
     </section>
-    @if(may)
-      @for(var location : view.locations())
-        @template.dialog(
-          id = "remove-" + location.node().id(),
-          path = "/do/remove-volume",
-          title = "Delete the data of " + view.name() + " on " + location.node().name() + "?",
-          command = "",
-          button = "Delete the data",
-          fields = location.fields(),
-          content = @`
-            <p>
-              It goes from the disk of ${location.node().name()} for good.
-              @if(view.locations().size() == 1)
-                No other node has any.
-              @else
-                Other nodes keep theirs.
-              @endif
-            </p>
-            @template.confirmation(label = "Type the volume's name")
-          `)
-      @endfor
-    @endif
   `)

@@ -3,6 +3,7 @@
 import './editor.js';
 import './services.js';
 import './columns.js';
+import './contents.js';
 import { reveal, values } from './forms.js';
 import { signInFromAddress, signIn, escaped, sessionHeader, errorPage, hideUnreachable, showUnreachable, showLogin } from './session.js';
 

@@ -5,9 +5,14 @@ import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.Node;
+import dev.muster.api.NodeContents;
+import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Peer;
+import dev.muster.api.PruneNodeRequest;
+import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.channel.NodeCall;
 import dev.muster.containerd.images.ListImagesRequest;
 import dev.muster.http.Handler;
 import dev.muster.net.Overlay;
@@ -78,6 +83,7 @@ public final class WorkerNode implements AutoCloseable {
     private final Handler containerApi;
     private final ImageHousekeeping housekeeping;
     private final UserImages userImages;
+    private final ContentsReport contents;
     private final NodeDescription host;
     private final HostPorts hostPorts = new HostPorts(Path.of("/proc/self/net"));
     private volatile Optional<TlsContexts> tls = Optional.empty();
@@ -111,6 +117,7 @@ public final class WorkerNode implements AutoCloseable {
         this.housekeeping =
                 ImageHousekeeping.start(images, containers, () -> controllers().tasks());
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);
+        this.contents = new ContentsReport(containers, this::diskUse, housekeeping::inUse, config.dataDir());
     }
 
     /**
@@ -143,7 +150,7 @@ public final class WorkerNode implements AutoCloseable {
     }
 
     private Agent newAgent() {
-        return new Agent(
+        var made = new Agent(
                 services,
                 this::openNetwork,
                 this::description,
@@ -152,6 +159,9 @@ public final class WorkerNode implements AutoCloseable {
                 id -> containers.exact(id).map(TaskContainer::assigned),
                 volumes(),
                 sources.random().split());
+        made.answer(NodeCall.CONTENTS, this::contents);
+        made.answer(NodeCall.PRUNE, this::prune);
+        return made;
     }
 
     private SandboxNetwork openNetwork(String underlayAddress, int vxlanPort) {
@@ -327,6 +337,18 @@ public final class WorkerNode implements AutoCloseable {
     /** Disk usage of images, containers and volumes. Throws {@link RuntimeFailure} if containerd does not answer. */
     public DiskUse diskUse() {
         return new DiskMeter(client, userImages, containers, volumes()).measure();
+    }
+
+    NodeContents contents(NodeContentsRequest request) {
+        return contents.read(request.getFresh());
+    }
+
+    PruneNodeResponse prune(PruneNodeRequest request) {
+        try {
+            return new CleanUp(containers, userImages, volumes()).remove(request.getItemsList());
+        } finally {
+            contents.forget();
+        }
     }
 
     /** How many different images are here. Throws {@link RuntimeFailure} if containerd does not answer. */

@@ -4,12 +4,19 @@ import static dev.muster.worker.RealHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.NodeContents;
+import dev.muster.api.NodeContentsRequest;
+import dev.muster.api.NodeItem;
+import dev.muster.api.PruneNodeRequest;
+import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.worker.container.Standalone;
 import dev.muster.worker.image.PullProgress;
 import dev.muster.worker.task.StopOrder;
+import dev.muster.worker.volume.VolumeRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +90,50 @@ class StandaloneRealTest {
 
         assertThat(container.now().getPhase()).isEqualTo(Phase.RESTING);
         assertThat(container.until("not-running").exitCode()).isEqualTo(128);
+    }
+
+    @Test
+    void aCleanUpRemovesOnlyWhatIsStillUnusedAndUnchanged() throws Exception {
+        var writer = create(spec("sh", "-c", "echo data >/v/file").addBinds("old:/v"));
+        writer.start();
+        writer.until("not-running").exitCode();
+        var late = create(spec("sleep", "1000").setName("late").addBinds("busy:/v"));
+        var again = new VolumeRequest("again", "", Map.of(), Map.of(), false);
+        worker.volumes().create(again);
+        var listed = worker.contents(NodeContentsRequest.getDefaultInstance());
+        late.start();
+        worker.volumes().remove("again", false);
+        worker.volumes().create(again);
+        worker.volumes().create(new VolumeRequest("unlisted", "", Map.of(), Map.of(), false));
+        assertThat(worker.contents(NodeContentsRequest.getDefaultInstance())).isSameAs(listed);
+
+        var result = prune(listed);
+
+        assertThat(result.getRemovedList()).extracting(NodeItem::getName).containsExactly("one", "old");
+        assertThat(result.getRemoved(1).getUsersList()).containsExactly("one");
+        assertThat(result.getBytes()).isPositive();
+        assertThat(result.getSkippedList())
+                .extracting(one -> one.getItem().getKind() + ": " + one.getReason())
+                .containsExactly(
+                        "CONTAINER: it is in use now",
+                        "IMAGE: it is in use now",
+                        "NAMED_VOLUME: it is a new volume with the same name",
+                        "NAMED_VOLUME: it is in use now");
+
+        late.stop(KILL);
+        var rest = worker.contents(NodeContentsRequest.getDefaultInstance());
+        assertThat(rest.getVolumes().getCount()).isEqualTo(3);
+        assertThat(prune(rest).getBytes())
+                .isGreaterThanOrEqualTo(rest.getImages().getBytes())
+                .isPositive();
+        assertThat(worker.contents(NodeContentsRequest.getDefaultInstance()).getItemsList())
+                .isEmpty();
+    }
+
+    private PruneNodeResponse prune(NodeContents contents) {
+        return worker.prune(PruneNodeRequest.newBuilder()
+                .addAllItems(contents.getItemsList())
+                .build());
     }
 
     private StandaloneSpec.Builder spec(String... command) {

@@ -2,6 +2,9 @@ package dev.muster.cli;
 
 import static dev.muster.cli.Messages.message;
 
+import dev.muster.api.NodeContents;
+import dev.muster.api.PrunePlan;
+import dev.muster.api.PruneNodeResponse;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.ControlCalls;
@@ -182,6 +185,9 @@ final class SampleCluster {
                 .on(
                         ControlCalls.listNodes(),
                         ListNodesResponse.newBuilder().addNodes(node()).build())
+                .on(ControlCalls.nodeContents(), message("items { name: \"c\" }", NodeContents.class))
+                .on(ControlCalls.planPrune(), message("items { name: \"c\" }", PrunePlan.class))
+                .on(ControlCalls.pruneNode(), PruneNodeResponse.getDefaultInstance())
                 .on(ControlCalls.updateNode(), UpdateNodeResponse.getDefaultInstance())
                 .on(ControlCalls.removeNode(), RemoveNodeResponse.getDefaultInstance())
                 .stream(NodeCalls.backup(), "{}")

@@ -74,6 +74,21 @@ public final class ControlCalls {
         return call("RemoveNode", ADMIN, NODE, RemoveNodeRequest.parser(), RemoveNodeResponse.parser());
     }
 
+    /** Lists the containers, images and volumes on the disk of one node. */
+    public static Call<NodeContentsRequest, NodeContents> nodeContents() {
+        return call("NodeContents", VIEWER, NODE, NodeContentsRequest.parser(), NodeContents.parser());
+    }
+
+    /** Lists what a clean-up of a node would remove. */
+    public static Call<PlanPruneRequest, PrunePlan> planPrune() {
+        return call("PlanPrune", OPERATOR, NODE, PlanPruneRequest.parser(), PrunePlan.parser());
+    }
+
+    /** Removes those items of a plan that are still unused. */
+    public static Call<PruneNodeRequest, PruneNodeResponse> pruneNode() {
+        return call("PruneNode", OPERATOR, NODE, PruneNodeRequest.parser(), PruneNodeResponse.parser());
+    }
+
     /** Lets nodes test the ports between themselves and a host that runs {@link NodeCalls#probeCluster}. */
     public static Call<ProbeNewHostRequest, ProbeNewHostResponse> probeNewHost() {
         return call(

@@ -1,5 +1,7 @@
 package dev.muster.worker.agent;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.MessageLite;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
@@ -83,12 +85,18 @@ public final class Agent implements AutoCloseable {
         this.logs = new LogShipper(controllers, node.logs(), node.nanoClock());
         this.applier =
                 new AssignmentApplier(node.journal(), controllers, node.networks(), networks, logs::tasksChanged);
-        var volumeAnswers = new VolumeAnswers(volumes);
+        var volumeAnswers = new VolumeAnswers(volumes, tasks);
         calls.add(NodeCall.EXEC, new ExecServer(node.runtime(), node.events(), tasks, node.nanoClock())::handle);
         calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
         calls.addUnary(NodeCall.LIST_VOLUMES, volumeAnswers::list);
         calls.addUnary(NodeCall.REMOVE_VOLUME, volumeAnswers::remove);
         calls.addUnary(NodeCall.PROBE_PORTS, new PortAnswers()::probe);
+    }
+
+    /** Adds a call that needs more of the node than the agent has. Call before {@link #connect}. */
+    public <Q extends MessageLite, R extends MessageLite> void answer(
+            NodeCall<Q, Empty, R> call, Function<Q, R> handler) {
+        calls.addUnary(call, handler);
     }
 
     /** Forwards every task status to the managers. */

@@ -8,6 +8,8 @@ import dev.muster.api.RemoveVolumeResponse;
 import dev.muster.api.Timestamps;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
+import dev.muster.worker.task.AssignedTask;
+import dev.muster.worker.task.TaskNames;
 import dev.muster.worker.volume.NodeVolumes;
 import dev.muster.worker.volume.Volume;
 import dev.muster.worker.volume.VolumeFailure;
@@ -15,12 +17,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Tells managers about the volumes of this node, and removes them. Thread-safe. */
 final class VolumeAnswers {
-    private final NodeVolumes volumes;
+    private static final int MAX_USERS = 10;
 
-    VolumeAnswers(NodeVolumes volumes) {
+    private final NodeVolumes volumes;
+    private final Function<String, Optional<AssignedTask>> tasks;
+
+    VolumeAnswers(NodeVolumes volumes, Function<String, Optional<AssignedTask>> tasks) {
+        this.tasks = tasks;
         this.volumes = volumes;
     }
 
@@ -44,7 +51,24 @@ final class VolumeAnswers {
         var answer = ListVolumesResponse.newBuilder();
         found.forEach(volume ->
                 answer.addVolumes(describe(volume, users.getOrDefault(volume.name(), Set.of()), request.getSizes())));
+        if (request.getNamesCount() > 0) {
+            answer.getVolumesBuilderList()
+                    .forEach(volume -> volume.addAllUsers(volume.getTasksList().stream()
+                            .limit(MAX_USERS)
+                            .map(this::user)
+                            .distinct()
+                            .toList()));
+        }
         return answer.build();
+    }
+
+    private String user(String id) {
+        return tasks.apply(id)
+                .map(AssignedTask::task)
+                .map(task -> task.getServiceId().isEmpty()
+                        ? "container " + TaskNames.containerName(task)
+                        : "service " + task.getServiceName())
+                .orElse("task " + id);
     }
 
     private static NodeVolume describe(Volume volume, Set<String> tasks, boolean size) {

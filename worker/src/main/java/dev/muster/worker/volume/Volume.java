@@ -21,6 +21,14 @@ public record Volume(
         Path mountpoint) {
     public static final String DRIVER = "local";
 
+    /** The label of a volume that a user has created without a name. */
+    public static final String ANONYMOUS_LABEL = "com.docker.volume.anonymous";
+
+    /** Whether its name was generated. */
+    public boolean unnamed() {
+        return anonymous || labels.containsKey(ANONYMOUS_LABEL);
+    }
+
     public Volume {
         options = new TreeMap<>(options);
         labels = new TreeMap<>(labels);

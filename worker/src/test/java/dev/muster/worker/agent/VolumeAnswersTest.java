@@ -33,7 +33,7 @@ class VolumeAnswersTest {
     @BeforeEach
     void make() throws IOException {
         volumes = LocalVolumes.open(root.resolve("volumes"), () -> Instant.EPOCH, new HostEvents());
-        answers = new VolumeAnswers(new NodeVolumes(volumes, Map::of));
+        answers = new VolumeAnswers(new NodeVolumes(volumes, Map::of), _ -> Optional.empty());
         volumes.create(new VolumeRequest("logs", "", Map.of(), Map.of(), false));
         var data = volumes.create(new VolumeRequest("data", "", Map.of(), Map.of("a", "b"), false));
         Files.writeString(data.mountpoint().resolve("file"), "12345");

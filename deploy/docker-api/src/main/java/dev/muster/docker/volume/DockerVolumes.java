@@ -74,7 +74,7 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
         String name = body.path("Name").asText("");
         if (name.isEmpty()) {
             name = name();
-            labels.put(VolumeJson.ANONYMOUS, "");
+            labels.put(Volume.ANONYMOUS_LABEL, "");
         }
         Volume volume = volumes.create(
                 new VolumeRequest(name, body.path("Driver").asText(""), texts(body, "DriverOpts"), labels, false));
@@ -120,7 +120,7 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
         boolean all = named;
         Pruning pruning = Pruning.of(others, clock.instant());
         NodeVolumes.Pruned pruned = volumes.prune(volume ->
-                (all || VolumeJson.isAnonymous(volume)) && pruning.matches(volume.labels(), volume.createdAt()));
+                (all || volume.unnamed()) && pruning.matches(volume.labels(), volume.createdAt()));
         ObjectNode body = DockerJson.object();
         pruned.names().forEach(body.putArray("VolumesDeleted")::add);
         request.respond(body.put("SpaceReclaimed", pruned.bytes()));

@@ -6,9 +6,6 @@ import dev.muster.worker.volume.Volume;
 
 /** A volume in the format of Docker's API. */
 public final class VolumeJson {
-    /** The label of an anonymous volume. By default, pruning removes only these volumes. */
-    static final String ANONYMOUS = "com.docker.volume.anonymous";
-
     private VolumeJson() {}
 
     public static ObjectNode of(Volume volume) {
@@ -20,14 +17,10 @@ public final class VolumeJson {
                 .put("CreatedAt", volume.createdAt().toString());
         ObjectNode labels = json.putObject("Labels");
         volume.labels().forEach(labels::put);
-        if (isAnonymous(volume)) {
-            labels.put(ANONYMOUS, "");
+        if (volume.unnamed()) {
+            labels.put(Volume.ANONYMOUS_LABEL, "");
         }
         volume.options().forEach(json.putObject("Options")::put);
         return json;
-    }
-
-    static boolean isAnonymous(Volume volume) {
-        return volume.anonymous() || volume.labels().containsKey(ANONYMOUS);
     }
 }

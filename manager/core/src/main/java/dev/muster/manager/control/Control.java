@@ -3,6 +3,7 @@ package dev.muster.manager.control;
 import dev.muster.api.channel.NodeChannel;
 import dev.muster.manager.control.container.ContainerCalls;
 import dev.muster.manager.control.container.Execs;
+import dev.muster.manager.control.container.NodeDisks;
 import dev.muster.manager.control.container.PortProbes;
 import dev.muster.manager.control.container.Volumes;
 import dev.muster.manager.control.log.LogSource;
@@ -52,6 +53,7 @@ public record Control(
         RegistryLogins registries,
         Networks networks,
         Volumes volumes,
+        NodeDisks disks,
         PortProbes ports,
         Stacks stacks,
         Logs logs,
@@ -92,6 +94,7 @@ public record Control(
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new Networks(transactions, random),
                 new Volumes(transactions, nodes),
+                new NodeDisks(transactions, nodes),
                 new PortProbes(transactions, nodes),
                 new Stacks(transactions, pins, clock, random),
                 new Logs(transactions, logs),

@@ -43,6 +43,9 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.listNodes(), (control, q) -> control.nodes().list(q));
         on(ControlCalls.updateNode(), (control, q) -> control.nodes().update(q));
         on(ControlCalls.removeNode(), (control, q) -> control.nodes().remove(q));
+        on(ControlCalls.nodeContents(), (control, q) -> control.disks().contents(q));
+        on(ControlCalls.planPrune(), (control, q) -> control.disks().plan(q));
+        on(ControlCalls.pruneNode(), (control, q) -> control.disks().prune(q));
         on(ControlCalls.probeNewHost(), (control, q) -> control.ports().probe(q));
         on(ControlCalls.createService(), (control, q) -> control.services().create(q));
         on(ControlCalls.getService(), (control, q) -> control.services().get(q));

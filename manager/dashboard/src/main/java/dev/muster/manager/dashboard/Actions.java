@@ -46,6 +46,7 @@ final class Actions {
         MarkedServices.addTo(actions);
         StackActions.addTo(actions);
         NodeActions.addTo(actions);
+        PruneActions.addTo(actions);
         ObjectActions.addTo(actions);
         PayloadActions.addTo(actions);
         RegistryActions.addTo(actions);

@@ -25,6 +25,7 @@ final class Assets {
             "uploads.js",
             "services.js",
             "columns.js",
+            "contents.js",
             "logs.js",
             "forms.js",
             "invited.js",

@@ -78,6 +78,7 @@ public final class Dashboard implements Handler {
                 .add("POST", "/terminal/{task}", exec.named("UseTerminal"), shells::run)
                 .add("POST", "/typed/{shell}", exec.named("UseTyped").recording(Recorded.NOTHING), shells::type)
                 .add("POST", "/resized/{shell}", exec.named("UseResized").recording(Recorded.NOTHING), shells::resize)
+                .add("GET", "/contents/{node}", ControlCalls.nodeContents().rule(), new ContentsRoute(context)::send)
                 .add("POST", "/logout", Rule.view(ObjectType.OBJECT), logins::logout);
     }
 

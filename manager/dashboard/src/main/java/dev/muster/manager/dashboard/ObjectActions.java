@@ -4,6 +4,7 @@ import dev.muster.api.Annotations;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.GetNetworkRequest;
+import dev.muster.api.GetNodeRequest;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.ListVolumesRequest;
@@ -12,12 +13,14 @@ import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.manager.dashboard.Outcome.Done;
 import dev.muster.manager.dashboard.Outcome.Html;
+import dev.muster.manager.dashboard.page.JtevolumeRemoveGenerated;
 import dev.muster.manager.dashboard.page.JtevolumeSizeGenerated;
 import dev.muster.manager.dashboard.view.VolumeSize;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
+import java.util.Map;
 
 /** Actions on networks and volumes. One request. */
 record ObjectActions(Calls calls) {
@@ -36,6 +39,7 @@ record ObjectActions(Calls calls) {
                         "volume-size",
                         Rule.of(UserRole.OPERATOR, "VolumeSize", ObjectType.VOLUME),
                         ObjectActions::volumeSize)
+                .add("check-volume", ControlCalls.removeVolume().rule(), ObjectActions::checkVolume)
                 .add("remove-volume", ControlCalls.removeVolume().rule(), ObjectActions::removeVolume);
     }
 
@@ -80,6 +84,24 @@ record ObjectActions(Calls calls) {
         var found = calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList();
         VolumeSize size = VolumeSize.of(form.text("volume"), form.text("host"), found);
         return new Html(Pages.write(out -> JtevolumeSizeGenerated.render(out, null, size)));
+    }
+
+    /** Asks for the volume's name only if the node says that nothing uses it. */
+    private Html checkVolume(Form form) {
+        String name = form.text("volume");
+        var node = GetNodeRequest.newBuilder().setId(form.text("node")).build();
+        String host = calls.call(ControlCalls.getNode(), node)
+                .getNode()
+                .getDescription()
+                .getHostname();
+        var request = ListVolumesRequest.newBuilder().setNode(node.getId()).addNames(name);
+        String obstacle = VolumeSize.obstacle(
+                name,
+                host,
+                calls.call(ControlCalls.listVolumes(), request.build()).getVolumesList());
+        var fields = Map.of("node", node.getId(), "host", host, "volume", name);
+        String needed = form.optional("needed").orElse("");
+        return new Html(Pages.write(out -> JtevolumeRemoveGenerated.render(out, null, fields, obstacle, needed)));
     }
 
     private Done removeVolume(Form form) {

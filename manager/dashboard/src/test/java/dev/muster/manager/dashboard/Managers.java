@@ -1,6 +1,7 @@
 package dev.muster.manager.dashboard;
 
 import dev.muster.api.Cluster;
+import dev.muster.api.channel.NodeChannel;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.service.ImageResolver;
@@ -40,14 +41,16 @@ final class Managers {
 
     Freshness.Contact contact = Contacts.withLeader("n1");
 
+    NodeChannel node = _ -> {
+        throw new IllegalStateException("nothing runs here");
+    };
+
     final Control control = Control.of(
             log,
             log.states(),
             (_, _) -> new ImageResolver.Unresolved("there is no registry"),
             (_, _, _) -> {},
-            _ -> {
-                throw new IllegalStateException("nothing runs here");
-            },
+            start -> this.node.open(start),
             ExternalAuthority.NONE,
             this::now,
             new Random(7),

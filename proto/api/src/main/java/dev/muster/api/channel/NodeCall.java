@@ -9,8 +9,12 @@ import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ListVolumesRequest;
 import dev.muster.api.ListVolumesResponse;
+import dev.muster.api.NodeContents;
+import dev.muster.api.NodeContentsRequest;
 import dev.muster.api.PortProbeSpec;
 import dev.muster.api.PortReport;
+import dev.muster.api.PruneNodeRequest;
+import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.RelayInput;
 import dev.muster.api.RelayOutput;
 import dev.muster.api.RemoveVolumeRequest;
@@ -37,6 +41,12 @@ public record NodeCall<Q extends MessageLite, I extends MessageLite, O extends M
 
     public static final NodeCall<RemoveVolumeRequest, Empty, RemoveVolumeResponse> REMOVE_VOLUME =
             new NodeCall<>("RemoveVolume", RemoveVolumeRequest.parser(), Empty.parser(), RemoveVolumeResponse.parser());
+
+    public static final NodeCall<NodeContentsRequest, Empty, NodeContents> CONTENTS =
+            new NodeCall<>("Contents", NodeContentsRequest.parser(), Empty.parser(), NodeContents.parser());
+
+    public static final NodeCall<PruneNodeRequest, Empty, PruneNodeResponse> PRUNE =
+            new NodeCall<>("Prune", PruneNodeRequest.parser(), Empty.parser(), PruneNodeResponse.parser());
 
     /** Tests the ports between the node and a host that is about to join. */
     public static final NodeCall<PortProbeSpec, Empty, PortReport> PROBE_PORTS =

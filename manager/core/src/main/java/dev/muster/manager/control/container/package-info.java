@@ -1,5 +1,5 @@
 /**
- * The calls that a node carries out: commands in containers, requests for containers, volumes, port checks.
+ * The calls that a node carries out: commands in containers, requests for containers, volumes, clean-ups, port checks.
  *
  * <p>Start reading at {@code Execs}.
  */

@@ -174,7 +174,6 @@ public record NodeView(
                 .add("version", description.getEngineVersion())
                 .add("platform", platform.getOs() + " " + platform.getArchitecture())
                 .add("certificate", certificate)
-                .add("volumes", String.join(", ", description.getVolumesList()))
                 .list();
     }
 }

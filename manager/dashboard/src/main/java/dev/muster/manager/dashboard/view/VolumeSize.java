@@ -22,12 +22,30 @@ public record VolumeSize(String sentence, List<Fact> facts) {
         volume.getOptionsMap().forEach((option, value) -> facts.add(new Fact(option, value)));
         facts.add(new Fact("directory", volume.getMountpoint()));
         facts.add(new Fact("created", new Age(created, created).exact()));
-        facts.add(new Fact("used by", Words.count(volume.getTasksCount(), "task", "tasks")));
+        facts.add(new Fact("used by", users(volume)));
         return new VolumeSize(
                 name + " on " + host
                         + (volume.hasBytes()
                                 ? " has " + Words.bytes(volume.getBytes()) + "."
                                 : " has more files than can be counted, or is not on the host's disk."),
                 facts);
+    }
+
+    /** Why the volume cannot be removed from the node; empty if it can. */
+    public static String obstacle(String name, String host, List<NodeVolume> found) {
+        if (found.isEmpty()) {
+            return of(name, host, found).sentence();
+        }
+        return found.getFirst().getTasksCount() == 0
+                ? ""
+                : "It is used by " + users(found.getFirst()) + ". Remove that first, or take the volume out of it."
+                        + " A task that has ended counts until the managers forget it.";
+    }
+
+    /** A node of an earlier version tells only the ids. */
+    private static String users(NodeVolume volume) {
+        return volume.getUsersCount() > 0
+                ? Words.list(volume.getUsersList())
+                : Words.count(volume.getTasksCount(), "task or container", "tasks or containers");
     }
 }

@@ -62,7 +62,18 @@ public record VolumeView(Summary summary, String name, String driver, UsedBy use
                 locations.stream()
                         .limit(MAX_LOCATIONS)
                         .map(location -> new Location(
-                                location, Map.of("node", location.id(), "host", location.name(), "volume", row.name())))
+                                location,
+                                Map.of(
+                                        "node",
+                                        location.id(),
+                                        "host",
+                                        location.name(),
+                                        "volume",
+                                        row.name(),
+                                        "needed",
+                                        row.users().isNone()
+                                                ? ""
+                                                : "service " + row.users().text())))
                         .toList(),
                 Math.max(0, locations.size() - MAX_LOCATIONS));
     }

@@ -142,7 +142,7 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
     private static Summary summary(List<Row> rows) {
         if (rows.isEmpty()) {
             return new Summary(
-                    Mark.NEUTRAL, "There are no volumes yet.", "A service makes those that it names.", "volumes");
+                    Mark.NEUTRAL, "No named volume has data yet.", "A service makes those that it names.", "volumes");
         }
         long left = rows.stream().filter(row -> row.users().isNone()).count();
         long away = rows.stream()
@@ -158,7 +158,7 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
                         : left == 0 ? all + ", all in use." : all + ", " + left + " without a service.",
                 away > 0
                         ? "The data is there again when the node is."
-                        : "Only volumes of services are listed. For the others, run muster volume ls on their node.",
+                        : "A volume without a service is left over, or belongs to a stand-alone container.",
                 "volumes");
     }
 }

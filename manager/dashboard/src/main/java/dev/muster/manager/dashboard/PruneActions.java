@@ -1,0 +1,82 @@
+package dev.muster.manager.dashboard;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.muster.api.ControlCalls;
+import dev.muster.api.GetNodeRequest;
+import dev.muster.api.NodeItem;
+import dev.muster.api.NodeItems;
+import dev.muster.api.PlanPruneRequest;
+import dev.muster.api.PruneNodeRequest;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.dashboard.Outcome.Html;
+import dev.muster.manager.dashboard.page.JtenodePruneGenerated;
+import dev.muster.manager.dashboard.page.JtenodePrunedGenerated;
+import dev.muster.manager.dashboard.view.PruneView;
+import dev.muster.manager.gate.Calls;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/** The clean-up of a node. The preview's form has the items in it, so that nothing else can be removed. One request. */
+record PruneActions(Calls calls) {
+    private static final List<String> OPTIONS =
+            List.of("containers", "images", "volumes", "named-volumes", "rollbacks");
+
+    static void addTo(Actions actions) {
+        actions.of(PruneActions::new, "id")
+                .add("plan-prune", ControlCalls.planPrune().rule(), PruneActions::plan)
+                .add("prune-node", ControlCalls.pruneNode().rule(), PruneActions::prune);
+    }
+
+    private String host(Form form) {
+        var request = GetNodeRequest.newBuilder().setId(form.text("id"));
+        return calls.call(ControlCalls.getNode(), request.build())
+                .getNode()
+                .getDescription()
+                .getHostname();
+    }
+
+    private Html plan(Form form) {
+        var request = PlanPruneRequest.newBuilder()
+                .setNode(form.text("id"))
+                .addAllKinds(NodeItems.kinds(form::has))
+                .setRollbacks(form.has("rollbacks"));
+        if (request.getKindsCount() == 0) {
+            throw new HttpFailure(400, "Choose what to remove.");
+        }
+        var plan = calls.call(ControlCalls.planPrune(), request.build());
+        var order =
+                PruneNodeRequest.newBuilder().addAllItems(plan.getItemsList()).build();
+        var fields = Map.of("id", form.text("id"), "items", Base64.getEncoder().encodeToString(order.toByteArray()));
+        var command = new StringBuilder("muster node prune");
+        OPTIONS.stream()
+                .filter(form::has)
+                .forEach(option -> command.append(" --").append(option));
+        command.append(' ').append(form.text("reference"));
+        var view = PruneView.of(host(form), plan);
+        return new Html(Pages.write(
+                out -> JtenodePruneGenerated.render(out, null, view, fields, command.toString(), losesData(order))));
+    }
+
+    private static boolean losesData(PruneNodeRequest order) {
+        return order.getItemsList().stream().anyMatch(item -> item.getKind() == NodeItem.Kind.NAMED_VOLUME);
+    }
+
+    private Html prune(Form form) {
+        PruneNodeRequest order;
+        try {
+            order = PruneNodeRequest.newBuilder()
+                    .mergeFrom(Base64.getDecoder().decode(form.text("items")))
+                    .setNode(form.text("id"))
+                    .build();
+        } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
+            throw new HttpFailure(400, "the items are not those of a preview");
+        }
+        String host = host(form);
+        if (losesData(order)) {
+            form.requireConfirmation(host);
+        }
+        var view = PruneView.of(host, calls.call(ControlCalls.pruneNode(), order));
+        return new Html(Pages.write(out -> JtenodePrunedGenerated.render(out, null, view)));
+    }
+}

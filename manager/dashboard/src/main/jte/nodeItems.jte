@@ -1,0 +1,40 @@
+@import dev.muster.manager.dashboard.view.ContentsView
+@import java.util.Map
+@param String title
+@param ContentsView.Table table
+@param String removeFrom
+@if(!table.rows().isEmpty())
+  <table class="responsive contents items">
+    <thead>
+      <tr>
+        <th>${title}</th>
+        <th>Used by</th>
+        <th class="num">Size</th>
+      </tr>
+    </thead>
+    <tbody>
+      @for(var row : table.rows())
+        <tr>
+          <th scope="row">${row.name()}</th>
+          <td class="wide">
+            @if(row.use().isEmpty())
+              <i class="mark off"></i><span class="muted">not used</span>
+            @else
+              ${row.use()}
+            @endif
+            @if(!removeFrom.isEmpty())
+              <form data-path="/do/check-volume">
+                @template.fields(fields = Map.of("node", removeFrom, "volume", row.name(), "needed", row.use()))
+                <button class="plain" aria-label="Remove the volume ${row.name()}">Remove…</button>
+              </form>
+            @endif
+          </td>
+          <td class="num" data-label="${title} size">${row.size()}</td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+@endif
+@if(table.more() > 0)
+  <p class="muted">${table.more()} smaller ones are not shown. Filter by name.</p>
+@endif

@@ -1,0 +1,22 @@
+@import java.util.Map
+@param Map<String, String> fields
+@param String obstacle
+@param String needed
+@if(!obstacle.isEmpty())
+  <h2>${fields.get("volume")} cannot be removed from ${fields.get("host")}.</h2>
+  <p>${obstacle}</p>
+@else
+  <h2>Delete the data of ${fields.get("volume")} on ${fields.get("host")}?</h2>
+  <form data-path="/do/remove-volume" data-changes-contents>
+    @template.fields(fields = fields)
+    <p>It goes from the disk of this node for good. Other nodes keep theirs.</p>
+    @if(!needed.isEmpty())
+      <p><i class="mark warn"></i> It is needed by ${needed}, which would find it empty on this node.</p>
+    @endif
+    @template.confirmation(label = "Type the volume's name")
+    <p>The same, on ${fields.get("host")} itself:</p>
+    @template.command(text = "muster volume rm " + fields.get("volume"))
+    <p class="error" role="alert" hidden></p>
+    <div class="actions"><button class="primary">Delete the data</button></div>
+  </form>
+@endif
