@@ -4,6 +4,7 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NodeContents;
 import dev.muster.api.NodeItem;
+import dev.muster.api.NodeItems;
 import dev.muster.api.Timestamps;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
@@ -60,7 +61,8 @@ final class ContentsReport {
 
     NodeContents read(boolean fresh) {
         try (var _ = lock.hold()) {
-            var recent = last.filter(known -> !fresh && nanos() - known.atNanos() < MAX_AGE.toNanos());
+            var recent = last.filter(known -> !fresh && nanos() - known.atNanos() < MAX_AGE.toNanos())
+                    .filter(known -> volumesExist(known.contents()));
             last = recent.or(() -> Optional.of(new Measured(measure(), nanos())));
             return last.orElseThrow().contents();
         } catch (RuntimeFailure | ImageFailure | VolumeFailure e) {
@@ -71,6 +73,14 @@ final class ContentsReport {
     /** Call when something was removed. */
     void forget() {
         lock.update(() -> last = Optional.empty());
+    }
+
+    /** A user who has just removed a volume must not see it again. */
+    private boolean volumesExist(NodeContents contents) {
+        return contents.getItemsList().stream()
+                .filter(NodeItems::isVolume)
+                .allMatch(item ->
+                        containers.node().volumes().inspect(item.getId()).isPresent());
     }
 
     private long nanos() {

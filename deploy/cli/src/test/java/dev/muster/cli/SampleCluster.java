@@ -2,9 +2,6 @@ package dev.muster.cli;
 
 import static dev.muster.cli.Messages.message;
 
-import dev.muster.api.NodeContents;
-import dev.muster.api.PrunePlan;
-import dev.muster.api.PruneNodeResponse;
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApplyStackResponse;
 import dev.muster.api.ControlCalls;
@@ -36,7 +33,10 @@ import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ListUsersResponse;
 import dev.muster.api.Node;
 import dev.muster.api.NodeCalls;
+import dev.muster.api.NodeContents;
 import dev.muster.api.NodeInfoResponse;
+import dev.muster.api.PruneNodeResponse;
+import dev.muster.api.PrunePlan;
 import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.RemoveStackResponse;
 import dev.muster.api.RestoreResponse;

@@ -22,11 +22,14 @@ final class DiskCommands {
     private DiskCommands() {}
 
     static int list(Invocation invocation) {
-        var request = NodeContentsRequest.newBuilder().setNode(invocation.operands().getFirst());
+        var request =
+                NodeContentsRequest.newBuilder().setNode(invocation.operands().getFirst());
         var contents = invocation.call(ControlCalls.nodeContents(), request.build());
         print(invocation, contents.getItemsList());
-        int more = contents.getContainers().getCount() + contents.getImages().getCount()
-                + contents.getVolumes().getCount() - contents.getItemsCount();
+        int more = contents.getContainers().getCount()
+                + contents.getImages().getCount()
+                + contents.getVolumes().getCount()
+                - contents.getItemsCount();
         if (more > 0) {
             invocation.console().warn(more + " smaller items are not listed");
         }
@@ -38,15 +41,20 @@ final class DiskCommands {
     }
 
     private static void print(Invocation invocation, List<NodeItem> items) {
-        ITEMS.print(invocation.console(), "", items.stream().map(DiskCommands::row).toList());
+        ITEMS.print(
+                invocation.console(), "", items.stream().map(DiskCommands::row).toList());
     }
 
     private static Row row(NodeItem item) {
         return Row.of(
-                "Type", NodeItems.kind(item),
-                "Name", item.getName(),
-                "Size", item.hasBytes() ? Bytes.onDisk(item.getBytes()) : "N/A",
-                "Use", item.getKind() == NodeItem.Kind.CONTAINER ? item.getState() : NodeItems.use(item));
+                "Type",
+                NodeItems.kind(item),
+                "Name",
+                item.getName(),
+                "Size",
+                item.hasBytes() ? Bytes.onDisk(item.getBytes()) : "N/A",
+                "Use",
+                item.getKind() == NodeItem.Kind.CONTAINER ? item.getState() : NodeItems.use(item));
     }
 
     static Flags pruneFlags() {

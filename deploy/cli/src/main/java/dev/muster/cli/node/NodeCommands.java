@@ -54,7 +54,8 @@ public final class NodeCommands {
     public static List<Command> commands() {
         return List.of(
                 Command.of("demote", "NODE [NODE...]", "Demote managers to workers", Flags::none, RoleCommands::demote),
-                Command.of("df", "NODE", "List a node's containers, images and volumes", Flags::none, DiskCommands::list),
+                Command.of(
+                        "df", "NODE", "List a node's containers, images and volumes", Flags::none, DiskCommands::list),
                 Command.of(
                         "inspect",
                         "[OPTIONS] self|NODE [NODE...]",
@@ -65,7 +66,12 @@ public final class NodeCommands {
                         .alias("list"),
                 Command.of(
                         "promote", "NODE [NODE...]", "Promote workers to managers", Flags::none, RoleCommands::promote),
-                Command.of("prune", "[OPTIONS] NODE", "Remove what is unused from a node's disk", DiskCommands::pruneFlags, DiskCommands::prune),
+                Command.of(
+                        "prune",
+                        "[OPTIONS] NODE",
+                        "Remove what is unused from a node's disk",
+                        DiskCommands::pruneFlags,
+                        DiskCommands::prune),
                 Command.of(
                         "ps",
                         "[OPTIONS] [NODE...]",

@@ -119,8 +119,8 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
         }
         boolean all = named;
         Pruning pruning = Pruning.of(others, clock.instant());
-        NodeVolumes.Pruned pruned = volumes.prune(volume ->
-                (all || volume.unnamed()) && pruning.matches(volume.labels(), volume.createdAt()));
+        NodeVolumes.Pruned pruned = volumes.prune(
+                volume -> (all || volume.unnamed()) && pruning.matches(volume.labels(), volume.createdAt()));
         ObjectNode body = DockerJson.object();
         pruned.names().forEach(body.putArray("VolumesDeleted")::add);
         request.respond(body.put("SpaceReclaimed", pruned.bytes()));

@@ -27,7 +27,10 @@ record ContentsRoute(DashboardContext context) {
                     contents, exchange.query("q").orElse(""), context.clock().instant());
         } catch (RpcFailure failure) {
             // A node that does not answer is an ordinary state of this part.
-            exchange.respond(200, "text/plain; charset=utf-8", ContentsView.failure(failure.text()).getBytes(StandardCharsets.UTF_8));
+            exchange.respond(
+                    200,
+                    "text/plain; charset=utf-8",
+                    ContentsView.failure(failure.text()).getBytes(StandardCharsets.UTF_8));
             return;
         }
         boolean may = exchange.caller().role().includes(UserRole.OPERATOR);
