@@ -175,7 +175,7 @@ test("services are found by their state, and several are restarted at once", asy
   await page.getByText(/being restarted/).waitFor();
 });
 
-test("a shell opens in a container, and ends with its window", async () => {
+test("twenty shells run at once while pages load, and end with their windows", async () => {
   await open("/services/web");
   const [shell] = await Promise.all([
     context.waitForEvent("page"),
@@ -184,7 +184,42 @@ test("a shell opens in a container, and ends with its window", async () => {
   await shell.locator(".xterm-rows").getByText("#").first().waitFor();
   await shell.keyboard.type("echo $((6 * 7))\n");
   await shell.locator(".xterm-rows").getByText("42", { exact: true }).waitFor();
+  assert.match(await shell.title(), /^web\.\d on node-\d · \w{12} · Shell$/);
+
+  // Eighteen more without a window, which costs much more than its socket, and the twentieth in a window again.
+  await shell.evaluate(async () => {
+    const script = /** @type {HTMLScriptElement} */ (document.querySelector("script")).src;
+    const { connect } = await import(new URL("socket.js", script).href);
+    const start = async () => {
+      const socket = await connect(location.pathname.replace("/shell/", "/terminal/"));
+      socket.send('{"rows": 24, "columns": 80}');
+      await new Promise((resolve, reject) => {
+        socket.onmessage = (/** @type {MessageEvent} */ { data }) => typeof data !== "string" && resolve(data);
+        socket.onclose = () => reject(new Error("a shell has ended"));
+      });
+    };
+    await Promise.all(Array.from({ length: 18 }, start));
+  });
+  const last = await context.newPage();
+  await last.setViewportSize({ width: 700, height: 900 });
+  await last.goto(shell.url());
+  await last.locator(".xterm-rows").getByText("#").first().waitFor();
+  await open("/nodes");
+  const rows = await last.locator(".xterm-rows > div").count();
+  await last.keyboard.type("[ $(ps | grep -c ' sh$') -ge 20 ] && echo rows $(stty size) shells 20\n");
+  await last
+    .locator(".xterm-rows")
+    .getByText(new RegExp(`rows ${rows} \\d+ shells 20`))
+    .waitFor();
+
+  await shell.keyboard.type("exit 3\n");
+  await shell.getByText("Ended with exit code 3.").waitFor();
+  await shell.getByRole("button", { name: "Connect again" }).click();
+  await shell.getByText("Connected", { exact: true }).waitFor();
   await shell.close();
+  await last.keyboard.type("until [ $(ps | grep -c ' sh$') -le 5 ]; do sleep 1; done; echo $((1 * 1)) left\n");
+  await last.locator(".xterm-rows").getByText("1 left", { exact: true }).waitFor();
+  await last.close();
 });
 
 test("logs of all tasks are read together, as they come", async () => {

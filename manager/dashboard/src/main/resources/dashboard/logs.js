@@ -1,5 +1,6 @@
 // Fills a page's log lists, and follows the logs while the page is visible.
 // @ts-check
+import { BLOCKED, connect } from './socket.js';
 
 const MAX_LINES = 5000;
 const LANES = 8;
@@ -217,14 +218,42 @@ async function lines(answer, take) {
     return;
   }
   const text = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+  const parse = parser(take);
+  for (let part = await text.read(); !part.done; part = await text.read()) parse(part.value);
+}
+
+/**
+ * @param {(lines: Line[]) => void} take
+ * @returns {(text: string) => void} takes the text in pieces, which may end within a line
+ */
+function parser(take) {
   let rest = '';
-  for (;;) {
-    const { done, value } = await text.read();
-    if (done) return;
-    const parts = (rest + value).split('\n');
+  return text => {
+    const parts = (rest + text).split('\n');
     rest = parts.pop() || '';
     take(parts.filter(part => part).map(part => JSON.parse(part)));
+  };
+}
+
+/**
+ * Follows new lines over a WebSocket. If none can be opened, reads the lines that are there, and says why no more come.
+ * @param {string} address
+ * @param {AbortSignal} signal
+ * @param {(lines: Line[]) => void} take
+ */
+async function live(address, signal, take) {
+  const socket = await connect(address).catch(error => String(error.message));
+  if (typeof socket === 'string') {
+    const answer = await fetch(address.replace('follow=1&', ''), { signal, headers: key() });
+    if (answer.ok && socket === BLOCKED) take([{ warning: `those of the last seconds. ${BLOCKED}` }]);
+    return lines(answer, take);
   }
+  const decoder = new TextDecoder();
+  const parse = parser(take);
+  socket.onmessage = ({ data }) => parse(decoder.decode(data, { stream: true }));
+  signal.addEventListener('abort', () => socket.close());
+  if (signal.aborted) socket.close();
+  await new Promise(resolve => socket.addEventListener('close', resolve));
 }
 
 /**
@@ -237,7 +266,8 @@ async function read(list, address, signal) {
   let page = [];
   /** @type {Set<string>} */
   const warnings = new Set();
-  await lines(await fetch(address, { signal, headers: key() }), all => {
+  /** @param {Line[]} all */
+  const take = all => {
     if (signal.aborted) return;
     for (const line of all) {
       if (line.interrupted) {
@@ -260,7 +290,9 @@ async function read(list, address, signal) {
     }
     if (list.id === 'log') log.warnings = warnings;
     if (all.length) trimAndScroll(list);
-  });
+  };
+  if (address.includes('?follow=1&')) await live(address, signal, take);
+  else await lines(await fetch(address, { signal, headers: key() }), take);
 }
 
 /** Loads older lines above the oldest one, and keeps the scroll position. */

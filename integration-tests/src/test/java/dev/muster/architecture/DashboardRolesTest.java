@@ -16,7 +16,7 @@ class DashboardRolesTest {
     /** A line has a role and routes. A page is its address, an action its name, and another route METHOD:PATTERN. */
     private static final String LEAST_ROLES = """
             viewer / /{page...} /health
-            viewer /logs GET:/lines
+            viewer /logs GET:/lines POST:/lines
             viewer POST:/logout
 
             viewer /services
@@ -24,7 +24,7 @@ class DashboardRolesTest {
             deployer image
             operator change reveal remove-service remove-services
 
-            operator POST:/terminal/{task} POST:/typed/{shell} POST:/resized/{shell}
+            operator POST:/terminal/{task} GET:/terminal/{task}
 
             viewer /stacks /deploy /stacks/{name...}/deploy
             operator preview deploy remove-stack

@@ -9,7 +9,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -17,6 +19,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
@@ -224,6 +227,28 @@ final class Connection extends ChannelInboundHandlerAdapter {
         var output =
                 new OutboundBytes(channel, bytes -> bytes, () -> whenSent(((DuplexChannel) channel)::shutdownOutput));
         return new Duplex(input, output, () -> whenSent(channel::close));
+    }
+
+    /** Handler thread: answers the request, and speaks the WebSocket protocol from then on. */
+    WebSocket upgrade(FullHttpRequest request, HttpHeaders answer) throws IOException {
+        var answered = channel.newPromise();
+        var switched = channel.eventLoop().submit(() -> {
+            taken = true;
+            Optional.ofNullable(body).ifPresent(InboundBytes::close);
+            body = null;
+            var socket = new WebSocket(channel, channel.pipeline().context(this).name());
+            ignoreResult(new WebSocketServerHandshaker13(
+                            request.uri(), WebSocket.PROTOCOL, false, WebSocket.MAX_MESSAGE_BYTES)
+                    .handshake(channel, request, answer, answered));
+            return socket;
+        });
+        if (!switched.awaitUninterruptibly().isSuccess()) {
+            ignoreResult(channel.close());
+            throw new IOException("cannot take over the connection", switched.cause());
+        }
+        NettyExchange.await(answered);
+        onEventLoop(this::readMore);
+        return switched.getNow();
     }
 
     /** Netty drops the bytes that still wait for the client when a direction ends, so the end queues behind them. */

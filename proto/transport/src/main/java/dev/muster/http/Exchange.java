@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * One request and its response. Used by one handler thread; the response is started by exactly one of {@link #respond},
- * {@link #stream} and {@link #hijack}.
+ * {@link #stream}, {@link #hijack} and {@link #webSocket}.
  */
 public interface Exchange {
     /** The method in upper case: {@code GET}. */
@@ -83,6 +83,15 @@ public interface Exchange {
      */
     Duplex hijack(String contentType) throws IOException;
 
+    /**
+     * Accepts the request as a WebSocket with the subprotocol {@link WebSocket#PROTOCOL}.
+     *
+     * @throws HttpFailure 400 if the request does not ask for one
+     */
+    default WebSocket webSocket() throws IOException {
+        throw new HttpFailure(400, "this address needs a WebSocket");
+    }
+
     /** Whether a response has been started. */
     boolean answered();
 
@@ -102,24 +111,37 @@ public interface Exchange {
 
     /** The same exchange under another path, with the values from the prefix as path parameters. */
     default Exchange at(String path, Map<String, String> parameters) {
-        return new RoutedExchange(this, path, parameters, Optional.empty(), Optional.empty(), UnaryOperator.identity());
+        return new RoutedExchange(
+                this, path, parameters, Optional.empty(), Optional.empty(), UnaryOperator.identity(), Map.of());
     }
 
     /** The same exchange with its caller set. */
     default Exchange by(HttpCaller caller) {
         return new RoutedExchange(
-                this, path(), Map.of(), Optional.of(caller), Optional.empty(), UnaryOperator.identity());
+                this, path(), Map.of(), Optional.of(caller), Optional.empty(), UnaryOperator.identity(), Map.of());
+    }
+
+    /** The same exchange with this request header, in place of any of that name. */
+    default Exchange withHeader(String name, String value) {
+        return new RoutedExchange(
+                this,
+                path(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                UnaryOperator.identity(),
+                Map.of(name, value));
     }
 
     /** The same exchange for another reader, after the start of its body has been read. */
     default Exchange unread(byte[] start) {
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), body());
         return new RoutedExchange(
-                this, path(), Map.of(), Optional.empty(), Optional.of(whole), UnaryOperator.identity());
+                this, path(), Map.of(), Optional.empty(), Optional.of(whole), UnaryOperator.identity(), Map.of());
     }
 
     /** The same exchange, with a filter for the body of a whole response of the type {@code application/json}. */
     default Exchange filteringJson(UnaryOperator<byte[]> filter) {
-        return new RoutedExchange(this, path(), Map.of(), Optional.empty(), Optional.empty(), filter);
+        return new RoutedExchange(this, path(), Map.of(), Optional.empty(), Optional.empty(), filter, Map.of());
     }
 }

@@ -4,10 +4,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -207,6 +209,28 @@ final class NettyExchange implements Exchange {
         responseHeaders.forEach(
                 h -> head.append(h.getKey()).append(": ").append(h.getValue()).append("\r\n"));
         return connection.takeOver(head.append("\r\n").toString(), body);
+    }
+
+    @Override
+    public WebSocket webSocket() throws IOException {
+        HttpHeaders headers = request.headers();
+        if (!headers.containsValue(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE, true)
+                || !headers.contains(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true)
+                || !headers.contains(HttpHeaderNames.SEC_WEBSOCKET_VERSION, "13", false)
+                || !headers.contains(HttpHeaderNames.SEC_WEBSOCKET_KEY)
+                || !method().equals("GET")) {
+            return Exchange.super.webSocket();
+        }
+        begin(101);
+        return connection.upgrade(
+                new DefaultFullHttpRequest(
+                        request.protocolVersion(),
+                        request.method(),
+                        request.uri(),
+                        Unpooled.EMPTY_BUFFER,
+                        headers,
+                        EmptyHttpHeaders.INSTANCE),
+                responseHeaders);
     }
 
     private void begin(int status) {

@@ -20,7 +20,8 @@ record RoutedExchange(
         Map<String, String> parameters,
         Optional<HttpCaller> known,
         Optional<InputStream> content,
-        UnaryOperator<byte[]> jsonFilter)
+        UnaryOperator<byte[]> jsonFilter,
+        Map<String, String> setHeaders)
         implements Exchange {
     @Override
     public String method() {
@@ -50,12 +51,19 @@ record RoutedExchange(
 
     @Override
     public Optional<String> header(String name) {
-        return inner.header(name);
+        return setHeader(name).or(() -> inner.header(name));
     }
 
     @Override
     public List<String> headers(String name) {
-        return inner.headers(name);
+        return setHeader(name).map(List::of).orElseGet(() -> inner.headers(name));
+    }
+
+    private Optional<String> setHeader(String name) {
+        return setHeaders.entrySet().stream()
+                .filter(header -> header.getKey().equalsIgnoreCase(name))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     @Override
@@ -102,6 +110,11 @@ record RoutedExchange(
     @Override
     public Duplex hijack(String contentType) throws IOException {
         return inner.hijack(contentType);
+    }
+
+    @Override
+    public WebSocket webSocket() throws IOException {
+        return inner.webSocket();
     }
 
     @Override

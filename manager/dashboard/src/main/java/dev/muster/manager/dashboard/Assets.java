@@ -30,6 +30,7 @@ final class Assets {
             "forms.js",
             "invited.js",
             "shell.js",
+            "socket.js",
             "vendor/idiomorph.min.js",
             "vendor/xterm.mjs",
             "vendor/xterm.css",

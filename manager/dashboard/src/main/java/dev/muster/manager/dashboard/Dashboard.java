@@ -13,6 +13,7 @@ import dev.muster.manager.dashboard.openid.OpenId;
 import dev.muster.manager.dashboard.session.Identities;
 import dev.muster.manager.dashboard.session.LoginCodes;
 import dev.muster.manager.dashboard.session.Sessions;
+import dev.muster.manager.dashboard.session.Tickets;
 import dev.muster.manager.gate.CallAudit;
 import dev.muster.manager.gate.Gate;
 import dev.muster.rpc.ObjectType;
@@ -45,6 +46,7 @@ public final class Dashboard implements Handler {
     private final Identities identities;
     private final ConnectionLimits behindProxy = new ConnectionLimits();
     private final LoginRoutes logins;
+    private final Tickets tickets;
     private final Gate gate;
     private final Router router = new Router(this::admit);
 
@@ -59,6 +61,7 @@ public final class Dashboard implements Handler {
         this.sessions = sessions;
         this.identities = identities;
         this.logins = new LoginRoutes(context, codes, sessions, identities, provider);
+        this.tickets = new Tickets(random, context.clock());
         this.gate = new Gate(
                 identities, new CallAudit(() -> audit(context), context.host(), context.clock(), Runnable::run));
         var assets = new Assets();
@@ -70,15 +73,14 @@ public final class Dashboard implements Handler {
                 .add("POST", "/invited", PUBLIC, logins::acceptInvitation)
                 .add("POST", "/provider", PUBLIC, logins::leaveForProvider);
         var cache = new PageCache(context);
-        var shells = new Shells(context.control(), random);
-        Rule exec = ControlCalls.exec().rule();
+        Rule exec = ControlCalls.exec().rule().named("UseTerminal");
         new Pages(cache, context, exchange -> identities.reader(exchange)).addTo(router);
         Actions.addTo(router, context.control(), cache::clear)
                 .add("GET", "/lines", ControlCalls.serviceLogs().rule(), new LogLines(context)::send)
-                .add("POST", "/terminal/{task}", exec.named("UseTerminal"), shells::run)
-                .add("POST", "/typed/{shell}", exec.named("UseTyped").recording(Recorded.NOTHING), shells::type)
-                .add("POST", "/resized/{shell}", exec.named("UseResized").recording(Recorded.NOTHING), shells::resize)
                 .add("GET", "/contents/{node}", ControlCalls.nodeContents().rule(), new ContentsRoute(context)::send)
+                .add("POST", "/lines", ControlCalls.serviceLogs().rule().recording(Recorded.NOTHING), tickets::issue)
+                .add("POST", "/terminal/{task}", exec, tickets::issue)
+                .add("GET", "/terminal/{task}", exec, exchange -> Shell.serve(context, exchange))
                 .add("POST", "/logout", Rule.view(ObjectType.OBJECT), logins::logout);
     }
 
@@ -136,7 +138,9 @@ public final class Dashboard implements Handler {
         if (route.pattern().startsWith(Pages.PREFIX)) {
             sessions.renewal(exchange).ifPresent(cookie -> exchange.responseHeader("Set-Cookie", cookie));
         }
-        gate.let(route, exchange, handler);
+        boolean webSocket =
+                exchange.header("Upgrade").filter("websocket"::equalsIgnoreCase).isPresent();
+        gate.let(route, webSocket ? tickets.redeem(exchange) : exchange, handler);
     }
 
     /** Refuses cross-site requests. Browsers send the origin of a request; other programs need not. */

@@ -13,6 +13,7 @@ import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Responses;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -23,8 +24,7 @@ import java.util.regex.Pattern;
 
 /**
  * Streams the logs of tasks: first the newest requested lines, or the lines before a given one, then new lines for as
- * long as the browser reads. A hidden page reads nothing, so these streams do not use up a browser's connections. Any
- * thread.
+ * long as the browser reads. A stream that follows is a WebSocket, with the same bytes as a response has. Any thread.
  */
 final class LogLines {
     private static final int MAX_LINES = 5000;
@@ -47,7 +47,17 @@ final class LogLines {
         this.file = new LogFile(context);
     }
 
+    /** Starts the answer. */
+    interface Answer {
+        OutputStream open() throws IOException;
+    }
+
     void send(Exchange exchange) throws IOException {
+        send(exchange, () -> new BufferedOutputStream(exchange.webSocket().output()));
+    }
+
+    /** @param live the answer if new lines are followed */
+    void send(Exchange exchange, Answer live) throws IOException {
         Instant now = context.clock().instant();
         LogSearch query = LogSearch.of(exchange::queryAll);
         query.problem(now).ifPresent(problem -> {
@@ -64,7 +74,8 @@ final class LogLines {
         boolean follow = exchange.query("follow").isPresent() && before.isEmpty() && !options.hasUntil();
         Thread reader = Thread.currentThread();
         exchange.onClientGone(reader::interrupt);
-        try (OutputStream out = exchange.stream(200, "application/x-ndjson")) {
+        try (OutputStream out =
+                exchange.query("follow").isPresent() ? live.open() : exchange.stream(200, "application/x-ndjson")) {
             var writer = new LineWriter(out, context.views().of(exchange.caller()), query.search());
             try {
                 var calls = new Calls(context.control().get(), exchange.caller());

@@ -100,8 +100,12 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
 
     /** The document for a shell, which has its own window. */
     static String shell(Assets assets) {
-        return write(out ->
-                JteshellGenerated.render(out, null, assets.address("vendor/xterm.css"), assets.address("shell.js")));
+        return write(out -> JteshellGenerated.render(
+                out,
+                null,
+                assets.address("muster.css"),
+                assets.address("vendor/xterm.css"),
+                assets.address("shell.js")));
     }
 
     /** Sends a page that differs from session to session. */

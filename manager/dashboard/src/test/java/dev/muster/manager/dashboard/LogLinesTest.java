@@ -119,7 +119,7 @@ class LogLinesTest {
 
     private String ask(String address) throws IOException {
         var exchange = new AskedExchange("GET", "/lines?node=node1&" + address, Map.of(), "");
-        lines.send(exchange.by(HttpCaller.ROOT));
+        lines.send(exchange.by(HttpCaller.ROOT), () -> exchange.stream(200, ""));
         assertThat(exchange.status()).isEqualTo(200);
         return exchange.answer();
     }
