@@ -129,6 +129,7 @@ class DockerImagesIT {
     @Test
     @Order(5)
     void theClustersLoginPinsImagesForBothClients() {
+        String own = "myregistry.com/library/busybox:latest";
         String anonymous = "DOCKER_CONFIG=$(mktemp -d) ";
         assertThat(run("echo wrong | muster registry login -u muster --password-stdin myregistry.com")
                         .err())
@@ -137,13 +138,13 @@ class DockerImagesIT {
                 + cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE"));
         assertThat(type("muster registry ls")).containsPattern("myregistry.com +muster .* ago");
         for (String client : List.of("docker", "muster")) {
-            type(anonymous + client + " service create --detach --replicas 0 --name by-" + client + " " + OWN);
+            type(anonymous + client + " service create --detach --replicas 0 --name by-" + client + " " + own);
         }
         assertThat(
                         type("docker service inspect --format '{{.Spec.TaskTemplate.ContainerSpec.Image}}' by-docker by-muster")
                                 .lines())
                 .hasSize(2)
-                .allMatch(image -> image.startsWith(OWN + "@sha256:"));
+                .allMatch(image -> image.startsWith(own + "@sha256:"));
         assertThat(run("muster registry logout myregistry.com").err()).contains("by-docker, by-muster");
         type("docker service rm by-docker by-muster");
     }
