@@ -17,6 +17,8 @@ const PAGES = {
   services: "/services",
   service: "/services/web",
   failing: "/services/crash",
+  create: "/create",
+  change: "/services/web/change",
   stack: "/stacks/shop",
   nodes: "/nodes",
   node: "/nodes/node-1",

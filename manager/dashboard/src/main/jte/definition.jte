@@ -1,36 +1,55 @@
+@import dev.muster.manager.dashboard.view.Definition.Topic
 @import dev.muster.manager.dashboard.view.ServiceView
 @param ServiceView view
 @param boolean may
-<section class="section">
+<section class="section" id="definition">
   <header>
     <h2>Definition</h2>
     @if(!view.stack().isEmpty())
-      <p>from the file of <a href="/stacks/${view.stack()}">${view.stack()}</a></p>
+      <p>part of the stack <a href="/stacks/${view.stack()}">${view.stack()}</a></p>
     @endif
   </header>
-  <dl class="diff">
-    @for(var fact : view.definition().facts())
-      <dt>${fact.name()}</dt>
-      <dd>${fact.value()}</dd>
-    @endfor
-    @if(!view.definition().ports().isEmpty())
-      <dt>ports</dt>
-      <dd>
-        @for(var port : view.definition().ports())
-          @if(port.link().isEmpty())
-            ${port.text()}
-          @else
-            <a href="${port.link()}" target="_blank" rel="noopener">${port.text()}</a>
+  <div class="definition">
+    @for(var group : view.definition().groups())
+      <div>
+        <header>
+          <h3>${group.topic().title()}</h3>
+          @if(may && !group.topic().anchor().isEmpty())
+            <a href="/services/${view.health().name()}/change#${group.topic().anchor()}"
+               aria-label="Edit: ${group.topic().title()}">Edit</a>
           @endif
-        @endfor
-      </dd>
-    @endif
-    @for(var variable : view.definition().variables())
-      <dt class="mono">${variable}</dt>
-      <dd data-keep id="env-${view.health().id()}-${variable}">
-        <button class="plain" data-reveal="${variable}" data-service="${view.health().id()}" disabled="${!may}"
-                title="${may ? "It is recorded who looks" : "needs the role operator"}">Show the value</button>
-      </dd>
+        </header>
+        <dl class="diff">
+          @for(var fact : group.facts())
+            @if(group.topic() == Topic.ENVIRONMENT)
+              <dt class="mono">${fact.name()}</dt>
+              <dd data-keep id="env-${view.health().id()}-${fact.name()}">
+                <button class="plain" data-reveal="${fact.name()}" data-service="${view.health().id()}"
+                        title="${may ? "It is recorded who looks" : "needs the role operator"}"
+                        disabled="${!may}">Show the value</button>
+              </dd>
+            @else
+              <dt>${fact.name()}</dt>
+              <dd>${fact.value()}</dd>
+            @endif
+          @endfor
+          @if(group.topic() == Topic.PORTS && !view.definition().ports().isEmpty())
+            <dt>published as</dt>
+            <dd class="actions">
+              @for(var port : view.definition().ports())
+                @if(port.link().isEmpty())
+                  <span>${port.text()}</span>
+                @else
+                  <a href="${port.link()}" target="_blank" rel="noopener">${port.text()}</a>
+                @endif
+              @endfor
+            </dd>
+          @endif
+        </dl>
+        @if(group.more() > 0)
+          <p class="muted">and ${group.more()} more: <code>muster service inspect ${view.health().name()}</code></p>
+        @endif
+      </div>
     @endfor
-  </dl>
+  </div>
 </section>

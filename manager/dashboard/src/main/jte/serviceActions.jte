@@ -28,7 +28,7 @@
     <button id="open-stop" data-dialog="stop" disabled="${!may}">Stop…</button>
   @endif
 @endif
-<button id="open-change" data-dialog="change" disabled="${!mayChange}">Change…</button>
+<a class="btn" href="/services/${view.health().name()}/change">Change…</a>
 <a class="btn" href="/logs?service=${view.health().name()}">Logs</a>
 <button id="open-remove" data-dialog="remove" disabled="${!mayChange}">Remove…</button>
 @if(!mayChange)

@@ -5,7 +5,8 @@
 @param Frame frame
 @param ServicesView view
 !{var may = frame.may(UserRole.RESPONDER);}
-@template.frame(frame = frame, content = @`
+!{gg.jte.Content create = @`<a class="btn" href="/create">Create a service</a>`;}
+@template.frame(frame = frame, actions = create, content = @`
   <section class="section">
     @template.heading(title = "Services", note = "problems first")
     <div class="stack">

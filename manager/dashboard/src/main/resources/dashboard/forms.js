@@ -120,7 +120,7 @@ export async function values(form) {
 }
 
 /** @param {HTMLDialogElement} dialog */
-function open(dialog) {
+export function open(dialog) {
   for (const old of document.querySelectorAll('[data-temporary]')) old.remove();
   dialog.dataset.temporary = '';
   document.body.append(dialog);

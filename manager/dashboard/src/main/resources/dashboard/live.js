@@ -2,6 +2,7 @@
 // @ts-check
 import './editor.js';
 import './services.js';
+import './service-form.js';
 import './columns.js';
 import './contents.js';
 import { reveal, values } from './forms.js';
@@ -168,7 +169,7 @@ function go(address) {
 document.addEventListener('click', event => {
   const target = /** @type {Element} */ (event.target);
   const link = target.closest('a');
-  if (link && !link.target && link.origin === location.origin && !event.ctrlKey && !event.metaKey && !event.shiftKey && !link.hash) {
+  if (link && !link.target && link.origin === location.origin && !event.ctrlKey && !event.metaKey && !event.shiftKey && !(link.hash && link.pathname === location.pathname)) {
     event.preventDefault();
     go(link.href);
   }

@@ -19,10 +19,10 @@ class DashboardRolesTest {
             viewer /logs GET:/lines POST:/lines
             viewer POST:/logout
 
-            viewer /services
+            viewer /services /create /services/{name...}/change
             responder scale restart restart-services rollback pause resume stop start stop-services start-services
-            deployer image
-            operator change reveal remove-service remove-services
+            deployer image plan-change change
+            operator plan-service create-service reveal remove-service remove-services
 
             operator POST:/terminal/{task} GET:/terminal/{task}
 

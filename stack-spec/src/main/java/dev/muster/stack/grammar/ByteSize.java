@@ -13,6 +13,17 @@ public final class ByteSize {
 
     private ByteSize() {}
 
+    /** In the largest unit that gives a whole number: {@code 512M}. */
+    public static String format(long bytes) {
+        long number = bytes;
+        int unit = -1;
+        while (number != 0 && number % 1024 == 0 && unit + 1 < UNITS.length()) {
+            number /= 1024;
+            unit++;
+        }
+        return number + (unit < 0 ? "" : LetterCase.upper(UNITS.substring(unit, unit + 1)));
+    }
+
     public static long parse(String text) {
         Matcher match = SIZE.matcher(text);
         if (!match.matches()) {

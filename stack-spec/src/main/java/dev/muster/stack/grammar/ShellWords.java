@@ -2,11 +2,19 @@ package dev.muster.stack.grammar;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Splits a command line into words as a shell does: quotes and backslashes, no expansion of anything. */
 public final class ShellWords {
 
     private ShellWords() {}
+
+    /** A line that {@link #split} and a shell both read as these words. */
+    public static String join(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
 
     public static List<String> split(String line) {
         List<String> words = new ArrayList<>();

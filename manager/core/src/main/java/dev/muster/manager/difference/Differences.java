@@ -5,8 +5,10 @@ import dev.muster.api.FieldChange;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.difference.SpecFields.Value;
+import dev.muster.stack.grammar.ShellWords;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,19 +22,24 @@ import java.util.function.UnaryOperator;
  * @param showsConfidential whether to show values that may be passwords: environment variables and driver options
  */
 public record Differences(UnaryOperator<String> networkNames, boolean showsConfidential) {
+    /** Stands for a value that is not shown. */
+    public static final String HIDDEN = "(hidden)";
+
     /** Labels that repeat what other fields say. */
     private static final List<String> REPETITIONS =
             List.of("labels.com.docker.stack.namespace", "labels.com.docker.stack.image");
 
     private static final String IMAGE = "image";
 
+    private static final List<String> COMMANDS = List.of("entrypoint", "command", "healthcheck.test");
+
     /** Derived from the image, as its registry reports it. */
     private static final String PLATFORMS = "deploy.placement.platforms";
 
     /** The changed fields: first the image, then the others by name. */
     public List<FieldChange> between(Message before, Message after) {
-        var old = fields(before);
-        var now = fields(after);
+        var old = values(before);
+        var now = values(after);
         var names = new TreeSet<>(
                 Comparator.comparing((String name) -> !name.equals(IMAGE)).thenComparing(Comparator.naturalOrder()));
         names.addAll(now.keySet());
@@ -67,7 +74,22 @@ public record Differences(UnaryOperator<String> networkNames, boolean showsConfi
         return REPETITIONS.stream().anyMatch(name::endsWith);
     }
 
-    private Map<String, Value> fields(Message spec) {
+    /** The text of each field that is set, by its name. */
+    public Map<String, String> fields(Message spec) {
+        var texts = new LinkedHashMap<String, String>();
+        values(spec).forEach((name, value) -> texts.put(name, text(name, value)));
+        return texts;
+    }
+
+    private static String text(String name, Value value) {
+        if (value.exact() instanceof List<?> list) {
+            var words = list.stream().map(String::valueOf).toList();
+            return COMMANDS.contains(name) ? ShellWords.join(words) : String.join("\n", words);
+        }
+        return value.hidden() ? HIDDEN : value.text();
+    }
+
+    private Map<String, Value> values(Message spec) {
         return new SpecFields(networkNames, showsConfidential)
                 .of(spec instanceof ServiceSpec service ? complete(service) : spec);
     }

@@ -11,6 +11,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PublishMode;
+import dev.muster.stack.grammar.ByteSize;
 import dev.muster.stack.grammar.GoDuration;
 import dev.muster.stack.grammar.NanoCpus;
 import java.util.Collection;
@@ -78,7 +79,7 @@ final class SpecFields {
         } else if (field.isRepeated() && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             ((List<?>) value).forEach(element -> element(path, field, (Message) element));
         } else if (field.isRepeated()) {
-            put(path, value.toString(), hidden);
+            put(path, value.toString(), value, hidden);
         } else if (value instanceof Message message && !(message instanceof Duration)) {
             parts(path, message);
         } else {
@@ -103,7 +104,9 @@ final class SpecFields {
             put(
                     FieldNames.join(
                             path, PortAddresses.prefix(port) + published + port.getTargetPort() + "/" + protocol),
-                    port.getPublishMode() == PublishMode.PUBLISH_HOST ? "host" : "ingress",
+                    (port.getPublishMode() == PublishMode.PUBLISH_HOST ? "host" : "ingress")
+                            + (port.getPreferLocal() ? ", prefer=local" : "")
+                            + (port.getName().isEmpty() ? "" : ", name=" + port.getName()),
                     false);
             return;
         }
@@ -117,8 +120,10 @@ final class SpecFields {
         }
         var nested = new SpecFields(networkNames, showsConfidential).of(rest.build());
         var text = nested.entrySet().stream()
-                .filter(part -> !part.getValue().hidden())
-                .map(part -> part.getKey() + "=" + part.getValue().text())
+                .map(part -> part.getKey() + "="
+                        + (part.getValue().hidden()
+                                ? Differences.HIDDEN
+                                : part.getValue().text()))
                 .collect(Collectors.joining(", "));
         var shown = list.getName().equals("networks") ? networkNames.apply(name) : name;
         put(unique(FieldNames.join(path, shown)), text, element, false);
@@ -147,22 +152,10 @@ final class SpecFields {
             case EnumValueDescriptor word -> word(word);
             case ByteString bytes -> bytes.size() + " bytes";
             case Long cpus when field.getName().equals("nano_cpus") -> NanoCpus.format(cpus);
-            case Long bytes when field.getName().endsWith("_bytes") -> bytes(bytes);
+            case Long bytes when field.getName().endsWith("_bytes") -> ByteSize.format(bytes);
             case Integer mode when field.getName().equals("mode") -> "0" + Integer.toOctalString(mode);
             default -> value.toString();
         };
-    }
-
-    /** A size as in stack files: in the largest unit that gives a whole number. */
-    private static String bytes(long bytes) {
-        var units = "KMGTP";
-        long number = bytes;
-        int unit = -1;
-        while (number != 0 && number % 1024 == 0 && unit + 1 < units.length()) {
-            number /= 1024;
-            unit++;
-        }
-        return number + (unit < 0 ? "" : units.substring(unit, unit + 1));
     }
 
     /** Without the words that all values of an enum have in common, such as PROTOCOL_TCP. */

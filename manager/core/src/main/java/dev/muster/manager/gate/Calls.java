@@ -4,15 +4,18 @@ import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
 import dev.muster.manager.control.Control;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.control.stack.KeptStack;
 import dev.muster.rpc.Call;
 import dev.muster.rpc.Conversation;
@@ -124,6 +127,18 @@ public record Calls(Control control, HttpCaller caller) {
             throw new IllegalArgumentException(call.name() + " has no method");
         }
         return (R) Visible.to(caller, method.run.apply(this, request));
+    }
+
+    /** {@code CreateService} in two steps, so that its plan can be shown first. */
+    public PreparedChange prepare(CreateServiceRequest request) {
+        check(ControlCalls.createService());
+        return control.services().prepare(request);
+    }
+
+    /** {@code UpdateService} in two steps. */
+    public PreparedChange prepare(UpdateServiceRequest request) {
+        check(ControlCalls.updateService());
+        return control.services().prepare(ResponderUpdate.allowed(caller, control, request));
     }
 
     public void logs(ServiceLogsRequest request, Responses<ServiceLogsResponse> responses) throws IOException {

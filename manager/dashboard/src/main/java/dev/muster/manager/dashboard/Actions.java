@@ -43,6 +43,7 @@ final class Actions {
         var actions = new Actions(router, control, changed);
         ServiceActions.addTo(actions);
         ImageActions.addTo(actions);
+        ServiceFormActions.addTo(actions);
         MarkedServices.addTo(actions);
         StackActions.addTo(actions);
         NodeActions.addTo(actions);

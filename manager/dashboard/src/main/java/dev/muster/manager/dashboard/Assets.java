@@ -24,6 +24,7 @@ final class Assets {
             "draft.js",
             "uploads.js",
             "services.js",
+            "service-form.js",
             "columns.js",
             "contents.js",
             "logs.js",

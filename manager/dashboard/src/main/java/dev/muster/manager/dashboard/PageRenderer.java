@@ -15,6 +15,7 @@ import dev.muster.manager.dashboard.page.JteoverviewGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadsGenerated;
 import dev.muster.manager.dashboard.page.JteregistriesGenerated;
+import dev.muster.manager.dashboard.page.JteserviceFormGenerated;
 import dev.muster.manager.dashboard.page.JteserviceGenerated;
 import dev.muster.manager.dashboard.page.JteservicesGenerated;
 import dev.muster.manager.dashboard.page.JtestackGenerated;
@@ -44,6 +45,7 @@ import dev.muster.manager.dashboard.view.PayloadView;
 import dev.muster.manager.dashboard.view.PayloadsView;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.dashboard.view.RegistriesView;
+import dev.muster.manager.dashboard.view.ServiceFormView;
 import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.ServicesView;
 import dev.muster.manager.dashboard.view.StackView;
@@ -86,6 +88,15 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                 : render(
                         JteserviceGenerated::render,
                         ServiceView.of(model, request.name(), cluster::usageHistory)
+                                .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(model, request.name()))));
+    }
+
+    String serviceForm() {
+        return render(
+                JteserviceFormGenerated::render,
+                request.name().isEmpty()
+                        ? ServiceFormView.toCreate(model, request.role())
+                        : ServiceFormView.toChange(model, request.name(), request.role())
                                 .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(model, request.name()))));
     }
 

@@ -42,6 +42,13 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         Rule all = Rule.view(ObjectType.OBJECT);
         add(router, "", all, PageRenderer::overview);
         add(router, "services", all, PageRenderer::services);
+        router.add(
+                "GET", PREFIX + "create", all, exchange -> send(exchange, "services", "", PageRenderer::serviceForm));
+        router.add(
+                "GET",
+                PREFIX + "services/{name...}/change",
+                all,
+                exchange -> send(exchange, "services", exchange.pathParameter("name"), PageRenderer::serviceForm));
         add(router, "stacks", all, PageRenderer::stacks);
         add(router, "deploy", all, PageRenderer::deploy);
         add(router, "nodes", all, PageRenderer::nodes);

@@ -23,7 +23,6 @@ import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
-import java.util.List;
 import java.util.Map;
 
 /** Actions on a service. One request. */
@@ -39,7 +38,6 @@ record ServiceActions(Calls calls) {
                 .add("start", ControlCalls.startService().rule(), ServiceActions::start)
                 .add("pause", ControlCalls.pauseUpdate().rule(), ServiceActions::pause)
                 .add("resume", ControlCalls.updateService().rule(), ServiceActions::resume)
-                .add("change", ControlCalls.updateService().rule().needing(UserRole.OPERATOR), ServiceActions::change)
                 .add("reveal", Rule.of(UserRole.OPERATOR, "Reveal", ObjectType.SERVICE), ServiceActions::reveal)
                 .add("remove-service", ControlCalls.removeService().rule(), ServiceActions::remove);
     }
@@ -83,32 +81,27 @@ record ServiceActions(Calls calls) {
     private Done scale(Form form) {
         Service before = service(form);
         long replicas = form.number("replicas");
-        // A responder may send this form, and may change nothing else.
-        ServiceSpec spec = changed(
-                form.without(field -> !List.of("replicas", "version", STOP).contains(field)), before);
-        if (spec.equals(before.getSpec())) {
+        if (!Replicas.isReplicated(before.getSpec())) {
+            throw new HttpFailure(
+                    400, name(before) + " has no number of replicas: its mode says how many tasks it has");
+        }
+        long former = Replicas.of(before.getSpec());
+        if (replicas == former) {
+            form.requireUnchanged(before.getSpecChangedAfter());
             return Done.NO_CHANGE;
         }
-        Service after = update(form, spec);
-        long former = Replicas.of(before.getSpec());
+        if (replicas == 0 && !form.has(STOP)) {
+            throw new HttpFailure(400, "0 tasks stop " + name(before) + ". Confirm that you want this.");
+        }
+        ServiceSpec.Builder spec = before.getSpec().toBuilder();
+        spec.getReplicatedBuilder().setReplicas(replicas);
+        Service after = update(form, spec.build());
         return new Done(
                 name(after) + " is to have " + replicas + (replicas == 1 ? " task" : " tasks")
                         + (after.hasStopped() ? " when it is started." : "."),
                 "Back to " + former,
                 "/do/scale",
                 Map.of("id", after.getId(), "version", version(after), "replicas", Long.toString(former), STOP, "1"));
-    }
-
-    /** The spec with the form's changes. Stopping all tasks needs a confirmation. */
-    private static ServiceSpec changed(Form form, Service before) {
-        ServiceSpec after = ServiceChange.of(form).apply(before.getSpec());
-        if (after.equals(before.getSpec())) {
-            form.requireUnchanged(before.getSpecChangedAfter());
-        }
-        if (Replicas.of(after) == 0 && Replicas.of(before.getSpec()) > 0 && !form.has(STOP)) {
-            throw new HttpFailure(400, "0 tasks stop " + name(before) + ". Confirm that you want this.");
-        }
-        return after;
     }
 
     private Done restart(Form form) {
@@ -164,21 +157,6 @@ record ServiceActions(Calls calls) {
     private Done resume(Form form) {
         Service paused = service(form);
         return new Done("The " + UpdateView.noun(paused) + " of " + name(update(form, paused.getSpec())) + " goes on.");
-    }
-
-    private Done change(Form form) {
-        Service before = service(form);
-        ServiceSpec after = changed(form, before);
-        if (after.equals(before.getSpec())) {
-            return Done.NO_CHANGE;
-        }
-        boolean otherImage = !after.getTask()
-                .getContainer()
-                .getImage()
-                .equals(before.getSpec().getTask().getContainer().getImage());
-        Service changed =
-                update(form, UpdateServiceRequest.newBuilder().setSpec(after).setResolveImage(otherImage));
-        return new Done(name(changed) + " is changed.", "Undo", "/do/rollback", ServiceView.fields(changed));
     }
 
     /** Reveals the value of one environment variable, but only after the audit log has recorded the user. */

@@ -47,6 +47,8 @@ import org.junit.jupiter.api.Test;
 class NarrowViewTest {
     private static final List<String> PAGES = List.of(
             "",
+            "create",
+            "services/shop_db/change",
             "services",
             "services/shop_db",
             "services/shop_d",

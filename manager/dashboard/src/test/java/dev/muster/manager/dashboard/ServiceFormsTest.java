@@ -67,6 +67,13 @@ class ServiceFormsTest {
                 .orElseThrow();
     }
 
+    /** Asks for the plan, and applies it. */
+    private String change(Map<String, String> typed) {
+        var fields = new TreeMap<>(typed);
+        fields.put("planned", RenderedForm.fields(post("plan-change", typed)).getOrDefault("planned", ""));
+        return post("change", fields);
+    }
+
     private String post(String action, Map<String, String> typed) {
         cluster.now = cluster.now.plusSeconds(5);
         // As in the editor, the name of a stack comes before its file.
@@ -93,16 +100,15 @@ class ServiceFormsTest {
 
     @Test
     void aChangeTouchesOnlyWhatWasSent() {
-        assertThat(post("change", Map.of("memory", "64M"))).contains("db is changed");
-        post("change", Map.of("cpus", "1"));
+        assertThat(change(Map.of("limit-memory", "64M"))).contains("db is changed");
+        change(Map.of("limit-cpu", "1"));
         spec.getTaskBuilder()
                 .getResourcesBuilder()
                 .getLimitsBuilder()
                 .setMemoryBytes(64 << 20)
                 .setNanoCpus(1_000_000_000);
         assertThat(db().getSpec()).isEqualTo(spec.build());
-        assertThat(post("change", Map.of("image", "postgres:15", "replicas", "1")))
-                .contains("This changes nothing");
+        assertThat(change(Map.of("image", "postgres:15", "replicas", "1"))).contains("This changes nothing");
     }
 
     @Test
@@ -113,7 +119,7 @@ class ServiceFormsTest {
                 .setVersion(db().getMeta().getVersion());
         cluster.control.services().update(update.setSpec(spec).build());
 
-        post("change", Map.of("image", "postgres:16"));
+        change(Map.of("image", "postgres:16"));
 
         assertThat(db().getSpec().getTask().getPlacement().getPlatformsList()).isEmpty();
     }
@@ -127,7 +133,7 @@ class ServiceFormsTest {
 
     @Test
     void aRespondersFormsKeepTheValuesThatAreHiddenFromThem() {
-        post("change", Map.of("more", "PASSWORD=swordfish"));
+        change(Map.of("env.new1.name", "PASSWORD", "env.new1.value", "swordfish"));
         var gate = new Gate(_ -> new HttpCaller("ann", UserRole.RESPONDER, "192.0.2.1"));
         var router = Actions.addTo(new Router(gate), () -> cluster.control, () -> {});
         for (String action : List.of("scale", "restart", "resume")) {
@@ -157,7 +163,10 @@ class ServiceFormsTest {
         var router = new Router((_, exchange, handler) -> handler.handle(exchange.by(responder)));
         Actions.addTo(router, () -> cluster.control, () -> {});
         var fields = new TreeMap<>(view().fields());
-        fields.putAll(Map.of("image", "other", "user", "eve", "role", "admin", "password", ""));
+        fields.putAll(
+                action.equals("change")
+                        ? Map.of("image", "other")
+                        : Map.of("user", "eve", "role", "admin", "password", ""));
         var exchange = new AskedExchange(
                 "POST",
                 "/do/" + action,
@@ -185,7 +194,7 @@ class ServiceFormsTest {
     @Test
     void scalingToZeroNeedsAConfirmationAndCanBeUndone() {
         assertThat(post("scale", Map.of("replicas", "0"))).contains("0 tasks stop db");
-        assertThat(post("change", Map.of("replicas", "0"))).contains("0 tasks stop db");
+        assertThat(post("plan-change", Map.of("replicas", "0"))).contains("Stop all tasks of db?");
         assertThat(Replicas.of(db().getSpec())).isEqualTo(1);
         assertThat(post("scale", Map.of("replicas", "0", "stop", "1"))).contains("Back to 1");
         assertThat(Replicas.of(db().getSpec())).isZero();
@@ -195,7 +204,7 @@ class ServiceFormsTest {
     @Test
     void theHistoryShowsChangesOfReplicas() {
         post("scale", Map.of("replicas", "3"));
-        post("change", Map.of("replicas", "2", "image", "postgres:16"));
+        change(Map.of("replicas", "2", "image", "postgres:16"));
         assertThat(view().revisions().getFirst().fields())
                 .containsExactly(
                         new Field("image", "postgres:15", "postgres:16"), new Field("deploy.replicas", "3", "2"));
@@ -207,10 +216,10 @@ class ServiceFormsTest {
 
     @Test
     void aRevisionAfterARollbackIsComparedWithWhatWasRunning() {
-        post("change", Map.of("image", "busybox:1.36"));
+        change(Map.of("image", "busybox:1.36"));
         assertThat(view().previous()).isEqualTo("postgres:15");
         post("rollback", Map.of());
-        post("change", Map.of("more", "LEVEL=debug"));
+        change(Map.of("env.new1.name", "LEVEL", "env.new1.value", "debug"));
         post("restart", Map.of());
         assertThat(view().revisions().get(1).fields()).containsExactly(new Field("LEVEL", "not set", "set"));
     }
@@ -224,7 +233,7 @@ class ServiceFormsTest {
 
     @Test
     void aRejectedFormIsRecordedWithItsObject() {
-        post("change", Map.of("memory", "much"));
+        post("change", Map.of("limit-memory", "much"));
         post("scale", Map.of("replicas", "0"));
         post("remove-service", Map.of("name", "typo"));
         post("remove-services", Map.of("services", db().getId() + ":1 gone:2", "name", "typo"));
@@ -250,7 +259,7 @@ class ServiceFormsTest {
     @Test
     void anUntouchedFormIsNotRecorded() {
         var before = cluster.state().audit();
-        assertThat(post("change", Map.of())).contains("This changes nothing");
+        assertThat(change(Map.of())).contains("This changes nothing");
         assertThat(post("scale", Map.of("replicas", "1"))).contains("This changes nothing");
         assertThat(cluster.state().audit()).isEqualTo(before);
     }

@@ -23,7 +23,6 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.api.UpdateServiceResponse;
 import dev.muster.api.check.ServiceSpecCheck;
-import dev.muster.api.container.DockerDirectory;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
@@ -35,7 +34,6 @@ import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -59,6 +57,15 @@ public final class Services {
     }
 
     public CreateServiceResponse create(CreateServiceRequest request) {
+        var change = prepare(request);
+        var written = change.write();
+        return CreateServiceResponse.newBuilder()
+                .setService(stored(written))
+                .addAllWarnings(change.warnings(transactions.afterwards(), written.getSpec()))
+                .build();
+    }
+
+    public PreparedChange prepare(CreateServiceRequest request) {
         var authorized = withAuth(request.getSpec(), request.getRegistryAuth());
         // An invalid request is refused before a registry is asked.
         var before = transactions.read();
@@ -67,28 +74,13 @@ public final class Services {
         check(before, named, "");
         var pinned = pins.decide(authorized, Optional.empty(), request.getResolveImage(), request.getRegistryAuth());
         var id = Ids.create(random);
-        var written = transactions.write("CreateService", Service.class, (state, changes) -> {
+        return new PreparedChange(transactions, clock, "CreateService", pinned.warning(), (state, changes) -> {
             // The final name is chosen here: another service may have taken the first name while the registry was
             // asked.
             var spec = check(state, named(state, pinned.spec()), "");
             var change = SpecChange.created(id, spec, clock.instant());
             return put(state, changes, change);
         });
-        var response = CreateServiceResponse.newBuilder().setService(stored(written));
-        pinned.warning().ifPresent(response::addWarnings);
-        var placement = pinned.spec().getTask().getPlacement();
-        response.addAllWarnings(binds(pinned.spec()));
-        response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
-        response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
-        response.addAllWarnings(ConstraintCheck.unsupported(
-                transactions.afterwards(), response.getService().getSpec()));
-        return response.build();
-    }
-
-    private static List<String> binds(ServiceSpec spec) {
-        return spec.getTask().getContainer().getMountsList().stream()
-                .flatMap(mount -> DockerDirectory.warning(mount.getSource()).stream())
-                .toList();
     }
 
     /** The spec with a name that is free, if it came without one. */
@@ -180,28 +172,31 @@ public final class Services {
         if (request.getRollback()) {
             return rollBack(request);
         }
+        var change = prepare(request);
+        var written = change.write();
+        return updated(written)
+                .addAllWarnings(change.warnings(transactions.afterwards(), written.getSpec()))
+                .build();
+    }
+
+    /** Only for a request with a spec, not for a rollback. */
+    public PreparedChange prepare(UpdateServiceRequest request) {
+        if (request.getRollback()) {
+            throw new IllegalArgumentException("a rollback cannot be prepared");
+        }
         var before = Lookup.service(transactions.read(), request.getId());
         checkUpdate(before, request);
         ControlFailure.check(() -> ServiceSpecCheck.checkChange(request.getSpec(), Optional.of(before.getSpec())));
         var authorized = withKeptAuth(before, request);
         var pinned =
                 pins.decide(authorized, Optional.of(before.getSpec()), request.getResolveImage(), auth(authorized));
-        var written = transactions.write("UpdateService", Service.class, (state, changes) -> {
+        return new PreparedChange(transactions, clock, "UpdateService", pinned.warning(), (state, changes) -> {
             var service = Lookup.service(state, before.getId());
             checkUpdate(service, request);
             var resolved = check(state, pinned.spec(), service.getId());
             Dependents.update(state, changes, service, resolved, clock.instant());
             return put(state, changes, changed(state, service, resolved, clock.instant()));
         });
-        var response = updated(written);
-        pinned.warning().ifPresent(response::addWarnings);
-        var placement = pinned.spec().getTask().getPlacement();
-        response.addAllWarnings(binds(pinned.spec()));
-        response.addAllWarnings(ConstraintCheck.withoutEffect(placement));
-        response.addAllWarnings(ConstraintCheck.unmet(transactions.afterwards(), placement));
-        response.addAllWarnings(ConstraintCheck.unsupported(
-                transactions.afterwards(), response.getService().getSpec()));
-        return response.build();
     }
 
     public ReachingServices reaching() {

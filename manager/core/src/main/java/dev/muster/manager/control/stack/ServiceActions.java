@@ -5,6 +5,7 @@ import dev.muster.api.Kind;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.StackAction;
+import dev.muster.manager.control.service.TaskTurnovers;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;

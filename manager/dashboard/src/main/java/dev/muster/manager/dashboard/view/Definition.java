@@ -1,34 +1,86 @@
 package dev.muster.manager.dashboard.view;
 
-import dev.muster.api.ContainerSpec;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
 import dev.muster.manager.dashboard.view.Facts.Fact;
+import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.NetworkUse;
-import dev.muster.stack.grammar.NanoCpus;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
- * A service's definition, and the parts of it that can be edited. Pure. Values of environment variables are left out.
+ * Every field that is set in a service's spec, in groups, under its name in stack files. Pure. The values of environment
+ * variables and of mounts' driver options are left out.
  *
- * @param variables names, in order
  * @param replicas -1 if the service's mode has no replica count
- * @param cpus,memory limits as people write them; empty if there is none
  */
-public record Definition(
-        List<Fact> facts,
-        List<Port> ports,
-        List<String> variables,
-        String image,
-        long replicas,
-        String cpus,
-        String memory) {
+public record Definition(List<Group> groups, List<Port> ports, String image, long replicas) {
+    private static final int MAX_ROWS = 100;
+    private static final int MAX_CHARACTERS = 2000;
+
+    /** The groups, in the order of the page. */
+    public enum Topic {
+        /** Has the fields that no other topic has, so also those that are added to specs. */
+        CONTAINER("Container", "image", "$^"),
+        ENVIRONMENT("Environment", "environment", "environment\\."),
+        HEALTH("Health check", "health", "healthcheck\\."),
+        PORTS("Ports", "ports", "ports\\."),
+        NETWORKS("Networks", "networks", "networks\\.|deploy\\.(?=endpoint_mode)|(?=dns|extra_hosts|addresses)"),
+        MOUNTS("Mounts", "mounts", "volumes\\."),
+        SECRETS("Secrets", "secrets", "secrets\\."),
+        CONFIGS("Configs", "configs", "configs\\."),
+        PLACEMENT("Placement", "placement", "deploy\\.placement\\."),
+        RESOURCES("Resources", "resources", "deploy\\.resources\\."),
+        RESTART("Restart policy", "restart", "deploy\\.restart_policy\\."),
+        UPDATE("Update policy", "update", "deploy\\.update_config\\."),
+        ROLLBACK("Rollback policy", "", "deploy\\.rollback_config\\."),
+        DEPENDENCIES("Depends on", "", "depends_on\\."),
+        LOGGING("Logging", "", "logging\\."),
+        SECURITY("Security", "", "security\\.|(?=cap_|privileged|devices|sysctls|ulimits)"),
+        LABELS("Labels of the service", "labels", "deploy\\.labels\\."),
+        CONTAINER_LABELS("Labels of the containers", "labels", "labels\\.");
+
+        private final String title;
+        private final String anchor;
+        private final Pattern prefix;
+
+        /** @param prefix the start of its fields' names, which is not shown */
+        Topic(String title, String anchor, String prefix) {
+            this.title = title;
+            this.anchor = anchor;
+            this.prefix = Pattern.compile("^(?:" + prefix + ")");
+        }
+
+        public String title() {
+            return title;
+        }
+
+        /** Its section in the form; empty if the form has none. */
+        public String anchor() {
+            return anchor;
+        }
+
+        private static Topic of(String field) {
+            return Arrays.stream(values())
+                    .filter(topic -> topic.prefix.matcher(field).find())
+                    .findFirst()
+                    .orElse(CONTAINER);
+        }
+    }
+
+    /** The fields of a topic; {@code more} counts those that have no row. */
+    public record Group(Topic topic, List<Fact> facts, int more) {}
 
     /**
      * A published port.
@@ -38,30 +90,50 @@ public record Definition(
     public record Port(String text, String link) {}
 
     static Definition of(ClusterState state, Service service) {
-        var task = service.getSpec().getTask();
-        var limits = task.getResources().getLimits();
+        ServiceSpec spec = service.getSpec();
+        Map<Topic, List<Fact>> topics = new EnumMap<>(Topic.class);
+        fields(state, service).forEach((field, value) -> {
+            Topic topic = Topic.of(field);
+            String name = topic == Topic.CONTAINER
+                    ? field.replaceFirst("^deploy\\.", "")
+                    : topic.prefix.matcher(field).replaceFirst("");
+            String text = value.length() > MAX_CHARACTERS ? value.substring(0, MAX_CHARACTERS) + "…" : value;
+            topics.computeIfAbsent(topic, _ -> new ArrayList<>()).add(new Fact(name, text));
+        });
         return new Definition(
-                facts(state, service),
-                ports(state, service.getEndpoint().getPortsList()),
-                task.getContainer().getEnvList().stream()
-                        .map(variable -> variable.replaceFirst("(?s)=.*", ""))
+                topics.entrySet().stream()
+                        .map(topic -> new Group(
+                                topic.getKey(),
+                                topic.getValue().stream().limit(MAX_ROWS).toList(),
+                                Math.max(0, topic.getValue().size() - MAX_ROWS)))
                         .toList(),
-                Images.name(task.getContainer().getImage()),
-                Replicas.isReplicated(service.getSpec()) ? Replicas.of(service.getSpec()) : -1,
-                limits.getNanoCpus() > 0 ? NanoCpus.format(limits.getNanoCpus()) : "",
-                limits.getMemoryBytes() > 0 ? binary(limits.getMemoryBytes()) : "");
+                ports(state, service.getEndpoint().getPortsList()),
+                Images.name(spec.getTask().getContainer().getImage()),
+                Replicas.isReplicated(spec) ? Replicas.of(spec) : -1);
     }
 
-    /** A size in the format of stack files: {@code 512M}. */
-    private static String binary(long bytes) {
-        String[] units = {"", "K", "M", "G"};
-        int unit = 0;
-        long size = bytes;
-        while (unit < units.length - 1 && size % 1024 == 0) {
-            size /= 1024;
-            unit++;
+    private static Map<String, String> fields(ClusterState state, Service service) {
+        ServiceSpec spec = service.getSpec();
+        Map<String, String> all = new Differences(id -> networkName(state, id), false).fields(spec);
+        Map<String, String> fields = new LinkedHashMap<>();
+        String[] image = spec.getTask().getContainer().getImage().split("@", 2);
+        fields.put("image", image[0]);
+        if (image.length > 1) {
+            fields.put("digest", image[1]);
         }
-        return size + units[unit];
+        fields.put("mode", Replicas.mode(spec));
+        all.forEach(fields::putIfAbsent);
+        // Of a log driver's options, only an address can have a password.
+        spec.getTask()
+                .getLogDriver()
+                .getOptionsMap()
+                .forEach((name, value) ->
+                        fields.put("logging.options." + name, value.contains("@") ? Differences.HIDDEN : value));
+        var addresses = service.getEndpoint().getVirtualIpsList();
+        if (!addresses.isEmpty()) {
+            fields.put("addresses", Words.join(addresses, ip -> NetworkUse.bare(ip.getAddress())));
+        }
+        return fields;
     }
 
     static String portText(PortConfig port) {
@@ -77,6 +149,7 @@ public record Definition(
                 .map(address -> address.contains(":") ? "[" + address + "]" : address)
                 .orElse("");
         return ports.stream()
+                .limit(MAX_ROWS)
                 .map(port -> {
                     boolean browsers = !host.isEmpty()
                             && port.getHostIp().isEmpty()
@@ -87,41 +160,9 @@ public record Definition(
                 .toList();
     }
 
-    private static List<Fact> facts(ClusterState state, Service service) {
-        var task = service.getSpec().getTask();
-        ContainerSpec container = task.getContainer();
-        var limits = task.getResources().getLimits();
-        var reserved = task.getResources().getReservations();
-        var addresses = service.getEndpoint().getVirtualIpsList();
-        return new Facts()
-                .add("image", Images.name(container.getImage()))
-                .add("command", String.join(" ", container.getCommandList()))
-                .add("arguments", String.join(" ", container.getArgsList()))
-                .add("limits", amount(limits.getNanoCpus(), limits.getMemoryBytes()))
-                .add("reserved", amount(reserved.getNanoCpus(), reserved.getMemoryBytes()))
-                .add("networks", Words.join(task.getNetworksList(), network -> networkName(state, network.getTarget())))
-                .add("addresses", Words.join(addresses, ip -> NetworkUse.bare(ip.getAddress())))
-                .add("mounts", Words.join(container.getMountsList(), one -> one.getSource() + " at " + one.getTarget()))
-                .add("secrets", Words.join(container.getSecretsList(), secret -> secret.getSecretName()))
-                .add("configs", Words.join(container.getConfigsList(), config -> config.getConfigName()))
-                .add("placement", String.join(", ", task.getPlacement().getConstraintsList()))
-                .list();
-    }
-
-    private static String networkName(ClusterState state, String id) {
+    static String networkName(ClusterState state, String id) {
         return state.network(id)
                 .map(network -> network.getSpec().getAnnotations().getName())
                 .orElse(id);
-    }
-
-    private static String amount(long nanoCpus, long memoryBytes) {
-        List<String> parts = new ArrayList<>();
-        if (nanoCpus > 0) {
-            parts.add(NanoCpus.format(nanoCpus) + " CPU");
-        }
-        if (memoryBytes > 0) {
-            parts.add(Words.bytes(memoryBytes));
-        }
-        return String.join(", ", parts);
     }
 }

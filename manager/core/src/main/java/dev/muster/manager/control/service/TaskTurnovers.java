@@ -1,4 +1,4 @@
-package dev.muster.manager.control.stack;
+package dev.muster.manager.control.service;
 
 import dev.muster.api.Availability;
 import dev.muster.api.Node;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Predicts which tasks a change of a service replaces, starts and stops, if nothing fails meanwhile. Pure. */
-final class TaskTurnovers {
+public final class TaskTurnovers {
     /** A longer list of names would not be read. */
     private static final int MAX_NAMES = 100;
 
@@ -33,7 +33,7 @@ final class TaskTurnovers {
      * @param service the service after the change; with a new revision if its tasks change
      * @return empty if all tasks stay as they are
      */
-    static Optional<TaskTurnover> of(ClusterState state, Service service) {
+    public static Optional<TaskTurnover> of(ClusterState state, Service service) {
         var living = new ArrayList<Task>();
         state.slots(service.getId())
                 .values()

@@ -1,0 +1,48 @@
+/** A service is created, broken and mended in its form. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { open, page } from "./browser.js";
+
+/** @param {string} name */
+const button = (name) => page.getByRole("button", { name, exact: true });
+
+/** @param {string} name */
+async function apply(name) {
+  await button("Show the plan…").click();
+  await button(name).click();
+  await page.waitForURL(/services\/formed$/);
+}
+
+test("a service is created with a failing health check, and mended", async () => {
+  await open("/services");
+  await page.getByRole("link", { name: "Create a service" }).click();
+  await page.getByLabel("Name", { exact: true }).fill("formed");
+  await page.getByLabel("Image", { exact: true }).fill("busybox");
+  await page.getByLabel("Command", { exact: true }).fill("sh -c 'trap exit TERM; sleep 1h & wait'");
+  await page.getByLabel("Health command").fill("echo not ready; exit 1");
+  await page.getByLabel("Interval", { exact: true }).fill("soon");
+  await page.getByLabel("Retries").fill("1");
+  await page.getByLabel("Restart delay").fill("1s");
+  await button("Add a variable").click();
+  await page.keyboard.type("LEVEL");
+  await page.getByLabel("Value", { exact: true }).fill("debug");
+  await button("Show the plan…").click();
+  await page.locator("#health").getByText("expected a time with its unit").waitFor();
+  await page.locator("[name=health-interval]").fill("300ms");
+
+  await page.getByRole("link", { name: "services", exact: true }).click();
+  await page.getByRole("link", { name: "Create a service" }).click();
+  assert.equal(await page.getByLabel("Value", { exact: true }).inputValue(), "debug");
+  await apply("Create");
+  await page.locator("#definition").getByText("echo not ready; exit 1").waitFor();
+
+  await page.getByRole("link", { name: "Edit: Health check" }).click();
+  await page.getByLabel("Health command").fill("true");
+  await apply("Change");
+  await page.getByRole("heading", { level: 1, name: /formed is healthy/ }).waitFor();
+
+  await button("Remove…").click();
+  await page.locator("#remove [name=name]").fill("formed");
+  await button("Remove").click();
+  await page.locator("#remove").waitFor({ state: "hidden" });
+});

@@ -1,0 +1,129 @@
+package dev.muster.manager.control.service;
+
+import dev.muster.api.FieldChange;
+import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Service;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskTurnover;
+import dev.muster.api.container.DockerDirectory;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.difference.Differences;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.write.Writer;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The creation or update of a service, after its image has been looked up. The call and its dry run make the same
+ * decision. Its public methods give no values of variables. Any thread.
+ */
+public final class PreparedChange {
+    /**
+     * What the change would do now.
+     *
+     * @param tasks if nothing fails meanwhile
+     * @param dependents the names of the other services that get new tasks
+     * @param resolved what the manager has filled in: the image's digest or id, and the ids of the objects used
+     */
+    public record Plan(
+            List<FieldChange> changes,
+            TaskTurnover tasks,
+            List<String> dependents,
+            List<String> warnings,
+            List<String> resolved) {}
+
+    private final Transactions transactions;
+    private final InstantSource clock;
+    private final String origin;
+    private final Optional<String> imageWarning;
+    private final Writer.Decision<Service> decision;
+
+    PreparedChange(
+            Transactions transactions,
+            InstantSource clock,
+            String origin,
+            Optional<String> imageWarning,
+            Writer.Decision<Service> decision) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.origin = origin;
+        this.imageWarning = imageWarning;
+        this.decision = decision;
+    }
+
+    Service write() {
+        return transactions.write(origin, Service.class, decision);
+    }
+
+    /** Changes nothing, and fails as the call would. */
+    public Plan plan() {
+        var state = transactions.read();
+        var changes = new ChangeSetBuilder(clock.instant(), origin);
+        return plan(state, changes, decision.decide(state, changes));
+    }
+
+    /** Makes the change, unless it no longer has the plan that the user saw. */
+    public void apply(Predicate<Plan> seen) {
+        transactions.commit(origin, (state, changes) -> {
+            var service = decision.decide(state, changes);
+            if (!seen.test(plan(state, changes, service))) {
+                throw ControlFailure.precondition(
+                        "This would no longer do what the plan showed. Nothing was changed: show the plan again.");
+            }
+            return service;
+        });
+    }
+
+    private Plan plan(ClusterState state, ChangeSetBuilder changes, Service after) {
+        var before = state.service(after.getId()).map(Service::getSpec).orElse(ServiceSpec.getDefaultInstance());
+        var differences = new Differences(
+                id -> state.network(id)
+                        .map(network -> network.getSpec().getAnnotations().getName())
+                        .or(() -> PredefinedNetwork.of(id).map(PredefinedNetwork::word))
+                        .orElse(id),
+                false);
+        var dependents = changes.build().getChangesList().stream()
+                .filter(change -> change.getObject().hasService())
+                .map(change -> change.getObject().getService())
+                .filter(service -> !service.getId().equals(after.getId()))
+                .map(service -> service.getSpec().getAnnotations().getName())
+                .toList();
+        var warnings = warnings(state, after.getSpec());
+        StoppedServices.note(after).ifPresent(warnings::add);
+        return new Plan(
+                differences.between(before, after.getSpec()),
+                TaskTurnovers.of(state, after).orElse(TaskTurnover.getDefaultInstance()),
+                dependents,
+                warnings,
+                resolved(after.getSpec()));
+    }
+
+    private static List<String> resolved(ServiceSpec spec) {
+        var container = spec.getTask().getContainer();
+        var ids = new ArrayList<>(List.of(container.getImage()));
+        ImagePins.id(spec).ifPresent(ids::add);
+        container.getSecretsList().forEach(secret -> ids.add(secret.getSecretId()));
+        container.getConfigsList().forEach(config -> ids.add(config.getConfigId()));
+        spec.getTask().getNetworksList().forEach(network -> ids.add(network.getTarget()));
+        return List.copyOf(ids);
+    }
+
+    List<String> warnings(ClusterState state, ServiceSpec spec) {
+        var warnings = new ArrayList<String>();
+        imageWarning.ifPresent(warnings::add);
+        spec.getTask()
+                .getContainer()
+                .getMountsList()
+                .forEach(mount -> DockerDirectory.warning(mount.getSource()).ifPresent(warnings::add));
+        var placement = spec.getTask().getPlacement();
+        warnings.addAll(ConstraintCheck.withoutEffect(placement));
+        warnings.addAll(ConstraintCheck.unmet(state, placement));
+        warnings.addAll(ConstraintCheck.unsupported(state, spec));
+        return warnings;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.muster.manager.dashboard.form;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * One value of a {@code T}, as text.
+ *
+ * @param write changes nothing else; throws {@link dev.muster.stack.grammar.SyntaxFailure} for a wrong text
+ * @see Input
+ */
+record Field<T>(
+        String name,
+        String label,
+        String hint,
+        List<String> choices,
+        Function<T, String> read,
+        BiFunction<T, String, T> write) {
+
+    static <T> Field<T> text(
+            String name, String label, String hint, Function<T, String> read, BiFunction<T, String, T> write) {
+        return new Field<>(name, label, hint, List.of(), read, write);
+    }
+
+    /**
+     * A field of a message. It is empty if it is not set, and an empty text clears it.
+     *
+     * @param path names of protobuf fields, such as {@code task.restart.delay}
+     */
+    @SuppressWarnings("unchecked") // A message's builder builds the same type.
+    static <T extends Message> Field<T> at(String path, Format format, String name, String label, String hint) {
+        List<String> steps = List.of(path.split("\\.", -1));
+        return new Field<>(
+                name, label, hint, format.choices(), message -> get(message, steps, format), (message, text) ->
+                        (T) set(message, steps, format, text.strip()));
+    }
+
+    private static String get(Message message, List<String> steps, Format format) {
+        FieldDescriptor field = message.getDescriptorForType().findFieldByName(steps.getFirst());
+        Object value = message.getField(field);
+        if (steps.size() > 1) {
+            return get((Message) value, steps.subList(1, steps.size()), format);
+        }
+        boolean shown = field.isRepeated() || !format.choices().isEmpty() || message.hasField(field);
+        return shown ? format.show().apply(value) : "";
+    }
+
+    private static Message set(Message message, List<String> steps, Format format, String text) {
+        FieldDescriptor field = message.getDescriptorForType().findFieldByName(steps.getFirst());
+        var changed = message.toBuilder();
+        if (steps.size() > 1) {
+            var inner = (Message) message.getField(field);
+            Message after = set(inner, steps.subList(1, steps.size()), format, text);
+            // An empty message is not the same as none: it could replace every task.
+            return after.equals(inner)
+                    ? message
+                    : changed.setField(field, after).build();
+        }
+        return text.isEmpty()
+                ? changed.clearField(field).build()
+                : changed.setField(field, format.parse().apply(text)).build();
+    }
+
+    /** The same field, with one more step after it is written. */
+    Field<T> then(UnaryOperator<T> step) {
+        return new Field<>(name, label, hint, choices, read, write.andThen(step));
+    }
+
+    /** Whether the text is not the one that was shown. Browsers send every line break as a line feed. */
+    boolean isChanged(T value, String text) {
+        return !read.apply(value).replaceAll("\\r\\n?", "\n").equals(text);
+    }
+
+    Input input(String prefix, T value, String objects, boolean fixed) {
+        return new Input(prefix + name, label, read.apply(value), hint, choices, objects, fixed);
+    }
+}

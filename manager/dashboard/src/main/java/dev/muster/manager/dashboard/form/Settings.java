@@ -1,0 +1,290 @@
+package dev.muster.manager.dashboard.form;
+
+import dev.muster.api.ImageReference;
+import dev.muster.api.Names;
+import dev.muster.api.Replicas;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.UpdateConfig;
+import dev.muster.stack.grammar.ServiceMode;
+import dev.muster.stack.grammar.ShellWords;
+import dev.muster.stack.grammar.SyntaxFailure;
+import dev.muster.stack.grammar.Vocabulary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The single values of a spec that the form can change. */
+final class Settings {
+    private static final String HEALTH = "task.container.healthcheck.";
+    private static final List<String> NO_CHECK = List.of("NONE");
+
+    private Settings() {}
+
+    /** @param unset the flag's value for an empty field */
+    private static Setting at(String path, Format format, String flag, String label, String hint, String unset) {
+        return Setting.flag(Field.at(path, format, flag, label, hint), unset);
+    }
+
+    static Setting name() {
+        Field<ServiceSpec> name = Field.at("annotations.name", Format.TEXT, "name", "Name", "");
+        return Setting.flag(
+                name.then(spec -> {
+                    Names.problemOfService(spec.getAnnotations().getName()).ifPresent(problem -> {
+                        throw new SyntaxFailure(problem);
+                    });
+                    return spec;
+                }),
+                "");
+    }
+
+    /** The image is shown without its digest, which stays as long as the name does. */
+    static Setting image() {
+        return new Setting(
+                Field.text("image", "Image", "such as nginx:1.27", Settings::imageName, Settings::withImage),
+                (edit, text) -> {
+                    if (!edit.creates) {
+                        edit.flag("image", text);
+                    }
+                });
+    }
+
+    private static String imageName(ServiceSpec spec) {
+        String image = spec.getTask().getContainer().getImage();
+        return image.replaceFirst("(:[^/@]*)@.*", "$1");
+    }
+
+    private static ServiceSpec withImage(ServiceSpec before, String text) {
+        if (text.isBlank()) {
+            throw new SyntaxFailure("this is needed");
+        }
+        String image;
+        try {
+            image = ImageReference.parse(text.strip()).familiar();
+        } catch (IllegalArgumentException e) {
+            throw new SyntaxFailure(String.valueOf(e.getMessage()));
+        }
+        if (image.equals(ImageReference.familiar(imageName(before)))) {
+            return before;
+        }
+        var spec = before.toBuilder();
+        spec.getTaskBuilder().getContainerBuilder().setImage(image);
+        // The platforms belong to the image: the manager looks them up again.
+        if (before.getTask().hasPlacement()) {
+            spec.getTaskBuilder().getPlacementBuilder().clearPlatforms();
+        }
+        return spec.build();
+    }
+
+    /** When a service is created, the arguments follow the image. */
+    static Setting arguments() {
+        return new Setting(
+                Field.at("task.container.args", Format.WORDS, "args", "Command", "as in the image"), (edit, text) -> {
+                    if (!edit.creates) {
+                        edit.flag("args", text);
+                    }
+                });
+    }
+
+    static Setting entrypoint() {
+        return at("task.container.command", Format.WORDS, "entrypoint", "Entrypoint", "as in the image", "");
+    }
+
+    static Setting mode() {
+        var modes = Vocabulary.SERVICE_MODE;
+        return Setting.flag(
+                new Field<>("mode", "Mode", "", modes.words(), Replicas::mode, (before, word) -> {
+                    var spec = before.toBuilder();
+                    modes.find(word)
+                            .orElseThrow(() -> new SyntaxFailure("expected " + modes.choice()))
+                            .put(spec, Optional.empty(), Optional.empty());
+                    return spec.build();
+                }),
+                "replicated");
+    }
+
+    static boolean isGlobal(ServiceSpec spec) {
+        return spec.hasGlobal() || spec.hasGlobalJob();
+    }
+
+    static boolean isJob(ServiceSpec spec) {
+        return spec.hasReplicatedJob() || spec.hasGlobalJob();
+    }
+
+    static Setting replicas(boolean creates) {
+        return Setting.flag(
+                Field.text("replicas", "Replicas", "", spec -> Long.toString(Replicas.slots(spec)), (before, text) -> {
+                    requireNotGlobal(before);
+                    long count = Format.number(text.strip(), Integer.MAX_VALUE);
+                    var spec = before.toBuilder();
+                    if (count == Replicas.slots(before)) {
+                        return before;
+                    } else if (!before.hasReplicatedJob()) {
+                        spec.getReplicatedBuilder().setReplicas(count);
+                    } else if (creates) {
+                        ServiceMode.REPLICATED_JOB.put(spec, Optional.of(count), Optional.empty());
+                    } else {
+                        spec.getReplicatedJobBuilder().setTotalCompletions(count);
+                    }
+                    return spec.build();
+                }),
+                "");
+    }
+
+    private static ServiceSpec requireNotGlobal(ServiceSpec spec) {
+        if (isGlobal(spec)) {
+            throw new SyntaxFailure("a global service has one task on each node");
+        }
+        return spec;
+    }
+
+    static Setting replicasPerNode() {
+        Field<ServiceSpec> field = Field.at(
+                "task.placement.max_replicas", Format.COUNT, "replicas-max-per-node", "Replicas per node", "no limit");
+        return Setting.flag(field.then(Settings::requireNotGlobal), "0");
+    }
+
+    static List<Part> resources() {
+        String limits = "task.resources.limits.";
+        String reserved = "task.resources.reservations.";
+        return List.of(
+                at(limits + "nano_cpus", Format.CPUS, "limit-cpu", "CPU limit", "no limit", "0"),
+                at(limits + "memory_bytes", Format.BYTES, "limit-memory", "Memory limit", "no limit", "0"),
+                at(reserved + "nano_cpus", Format.CPUS, "reserve-cpu", "Reserved CPUs", "none", "0"),
+                at(reserved + "memory_bytes", Format.BYTES, "reserve-memory", "Reserved memory", "none", "0"),
+                at(limits + "pids", Format.COUNT, "limit-pids", "Process limit", "no limit", "0"));
+    }
+
+    static List<Part> health() {
+        return List.of(
+                healthSwitch(),
+                healthCommand(),
+                health("interval", Format.TIME, "Interval", "30s"),
+                health("timeout", Format.TIME, "Timeout", "30s"),
+                health("retries", Format.SMALL_COUNT, "Retries", "3"),
+                health("start_period", Format.TIME, "Start period", "0s"),
+                health("start_interval", Format.TIME, "Start interval", "5s"));
+    }
+
+    private static Setting health(String name, Format format, String label, String hint) {
+        Field<ServiceSpec> field = Field.at(HEALTH + name, format, "health-" + name.replace('_', '-'), label, hint);
+        return Setting.flag(field.then(Settings::requireCheck), "0");
+    }
+
+    private static List<String> test(ServiceSpec spec) {
+        return spec.getTask().getContainer().getHealthcheck().getTestList();
+    }
+
+    private static ServiceSpec withTest(ServiceSpec before, List<String> test) {
+        if (test.equals(test(before))) {
+            return before;
+        }
+        var spec = before.toBuilder();
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .getHealthcheckBuilder()
+                .clearTest()
+                .addAllTest(test);
+        return spec.build();
+    }
+
+    private static ServiceSpec requireCheck(ServiceSpec spec) {
+        if (test(spec).equals(NO_CHECK)) {
+            throw new SyntaxFailure("the health check is switched off");
+        }
+        return spec;
+    }
+
+    private static Setting healthSwitch() {
+        Format off = Format.either("on", "off");
+        return new Setting(
+                new Field<>(
+                        "healthcheck",
+                        "Health check",
+                        "",
+                        off.choices(),
+                        spec -> off.show().apply(test(spec).equals(NO_CHECK)),
+                        (spec, word) -> withTest(spec, (Boolean) off.parse().apply(word) ? NO_CHECK : List.of())),
+                (edit, word) -> edit.flags.addAll(
+                        word.equals("off") ? List.of("--no-healthcheck") : List.of("--health-cmd", "")));
+    }
+
+    /** A check that runs without a shell stays such a one: the image may have no shell. */
+    private static Setting healthCommand() {
+        return new Setting(
+                Field.text(
+                        "health-cmd", "Health command", "as in the image", Settings::testLine, Settings::withTestLine),
+                (edit, text) -> {
+                    edit.flag("health-cmd", text);
+                    if (isDirect(edit.spec)) {
+                        edit.notes.add(
+                                "The health check still runs without a shell. With the command, it would need one.");
+                    }
+                });
+    }
+
+    private static boolean isDirect(ServiceSpec spec) {
+        return test(spec).indexOf("CMD") == 0;
+    }
+
+    private static String testLine(ServiceSpec spec) {
+        List<String> words = test(spec).stream().skip(1).toList();
+        return isDirect(spec) ? ShellWords.join(words) : String.join(" ", words);
+    }
+
+    private static ServiceSpec withTestLine(ServiceSpec spec, String text) {
+        List<String> test = new ArrayList<>();
+        if (!text.isBlank()) {
+            test.add(isDirect(spec) ? "CMD" : "CMD-SHELL");
+            test.addAll(isDirect(spec) ? ShellWords.split(text) : List.of(text.strip()));
+        }
+        return withTest(requireCheck(spec), test);
+    }
+
+    static List<Part> restart() {
+        String policy = "task.restart.";
+        var conditions = Format.of(Vocabulary.RESTART_CONDITION);
+        return List.of(
+                at(policy + "condition", conditions, "restart-condition", "Restart condition", "", "any"),
+                at(policy + "delay", Format.TIME, "restart-delay", "Restart delay", "5s", "5s"),
+                at(policy + "max_attempts", Format.COUNT, "restart-max-attempts", "Attempts", "no limit", "0"),
+                at(policy + "window", Format.TIME, "restart-window", "Attempts are counted in", "all time", "0s"));
+    }
+
+    static List<Part> update() {
+        return List.of(
+                update("parallelism", Format.COUNT, "Tasks at a time", "all", "0"),
+                update("delay", Format.TIME, "Delay between them", "0s", "0s"),
+                update("order", Format.of(Vocabulary.UPDATE_ORDER), "Order", "", "stop-first"),
+                update("failure_action", Format.of(Vocabulary.FAILURE_ACTION), "After a failure", "", "pause"),
+                update("monitor", Format.TIME, "Watch new tasks for", "5s", "0s"),
+                update("max_failure_ratio", Format.RATIO, "Share that may fail", "0", "0"));
+    }
+
+    private static Setting update(String name, Format format, String label, String hint, String unset) {
+        Field<ServiceSpec> field = Field.at("update." + name, format, "update-" + name.replace('_', '-'), label, hint);
+        return Setting.flag(
+                new Field<>(
+                        field.name(),
+                        label,
+                        hint,
+                        field.choices(),
+                        spec -> field.read().apply(withPolicy(spec)),
+                        (spec, text) -> {
+                            if (isJob(spec)) {
+                                throw new SyntaxFailure("a job has no update policy");
+                            }
+                            ServiceSpec after = field.write().apply(withPolicy(spec), text);
+                            return after.equals(withPolicy(spec)) ? spec : after;
+                        }),
+                unset);
+    }
+
+    /** Without a policy, one task is replaced at a time. An empty policy would replace all at once. */
+    private static ServiceSpec withPolicy(ServiceSpec spec) {
+        return spec.hasUpdate()
+                ? spec
+                : spec.toBuilder()
+                        .setUpdate(UpdateConfig.newBuilder().setParallelism(1))
+                        .build();
+    }
+}

@@ -1,0 +1,34 @@
+@import dev.muster.manager.dashboard.view.ServicePlanView
+@param ServicePlanView plan
+<dialog id="service-plan" aria-labelledby="service-plan-h" data-service="${plan.name()}">
+  <h2 id="service-plan-h">${plan.title()}</h2>
+  <form data-path="${plan.path()}">
+    @template.fields(fields = plan.fields())
+    <p>${plan.tasks()}</p>
+    @template.differences(fields = plan.changes())
+    @if(!plan.stack().isEmpty())
+      <div class="diagnosis">
+        <i class="mark warn"></i>
+        <p>
+          The next deploy of the stack ${plan.stack()} undoes this, unless its file says the same.
+          <a href="/stacks/${plan.stack()}/deploy" data-close>Edit the stack's file</a>
+        </p>
+      </div>
+    @endif
+    @for(var warning : plan.warnings())
+      <div class="diagnosis">
+        <i class="mark warn"></i>
+        <p>${warning}</p>
+      </div>
+    @endfor
+    @template.command(text = plan.command())
+    @for(var note : plan.notes())
+      <p>${note}</p>
+    @endfor
+    <p class="error" role="alert" hidden></p>
+    <div class="actions">
+      <button type="button" data-close autofocus>Back to the form <kbd>Esc</kbd></button>
+      <button class="primary">${plan.button()}</button>
+    </div>
+  </form>
+</dialog>
