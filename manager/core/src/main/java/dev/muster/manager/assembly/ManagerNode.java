@@ -47,6 +47,7 @@ import dev.muster.manager.state.ReadFailedException;
 import dev.muster.manager.trust.CfsslAuthority;
 import dev.muster.manager.trust.Signers;
 import dev.muster.manager.usage.ClusterUsage;
+import dev.muster.manager.usage.UsageCopier;
 import dev.muster.manager.usage.UsageEndpoint;
 import dev.muster.manager.usage.UsageStore;
 import dev.muster.manager.write.Writer;
@@ -88,6 +89,7 @@ public final class ManagerNode implements AutoCloseable {
     private final Proposer proposer;
     private final Control control;
     private final ClusterUsage usage;
+    private final UsageCopier usageCopier;
     private final ManagerMetrics metrics;
     private final ManagerServer server;
 
@@ -127,6 +129,7 @@ public final class ManagerNode implements AutoCloseable {
         var peers = new PeerLinks(tls, context.loops());
         var link = new LeaderLink(peers, otherLeader);
         this.usage = new ClusterUsage(usages, new UsageLink(link), sources.clock(), sources.nanoTime());
+        this.usageCopier = new UsageCopier(usages, new UsageLink(link));
         var log = new PeerLog(raft, stored.epoch());
         this.reads = new LinearizableReads(log, states, link, known::address);
         this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, sources.clock());
@@ -166,6 +169,7 @@ public final class ManagerNode implements AutoCloseable {
         raft.start(terms);
         readiness.start();
         lockWatch.start();
+        usageCopier.start();
         try {
             server.start();
         } catch (RuntimeException e) {
@@ -338,6 +342,7 @@ public final class ManagerNode implements AutoCloseable {
         server.close();
         readiness.close();
         lockWatch.close();
+        usageCopier.close();
         raft.close();
     }
 }

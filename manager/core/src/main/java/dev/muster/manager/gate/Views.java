@@ -66,6 +66,11 @@ public final class Views {
             return usage.latest();
         }
 
+        /** The last 24 hours of a node of {@link #state}. */
+        public List<ClusterUsage.Point> nodeHistory(String nodeId) {
+            return usage.history(nodeId);
+        }
+
         /** The recent usage of tasks of {@link #state}, by task id. */
         public Map<String, List<ClusterUsage.TaskPoint>> usageHistory(List<Task> tasks) {
             return usage.history(tasks);

@@ -74,7 +74,7 @@ public final class ClusterUsage {
         return latest.value();
     }
 
-    /** The last 15 minutes of a node in steps of ten seconds, oldest first; without the time in which it was silent. */
+    /** The last 24 hours of a node in steps of five minutes, oldest first; without the time in which it was silent. */
     public synchronized List<Point> history(String nodeId) {
         return cached(
                 histories,

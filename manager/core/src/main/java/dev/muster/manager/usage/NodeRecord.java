@@ -3,78 +3,76 @@ package dev.muster.manager.usage;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse.Point;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The usage that one node has reported: its complete latest report, and the node's own numbers at regular steps. A ring
- * of numbers, not of messages, because there are thousands of these records. Thread-safe.
- */
+/** The usage of one node: its complete latest report, its history and that of its tasks. Thread-safe. */
 final class NodeRecord {
-    static final int STEP_SECONDS = 10;
-    static final int STEPS = 15 * 60 / STEP_SECONDS;
-
     /**
      * The most tasks that a node can report: more than any host runs, so that a broken agent cannot fill the leader's
      * memory.
      */
     private static final int MAX_TASKS = 10_000;
 
-    private static final int KIB_PER_MIB = 1024;
-
-    private final int[] steps = new int[STEPS];
-    private final int[] cpuPercent = new int[STEPS];
-    private final int[] memoryMib = new int[STEPS];
-    private final int[] diskMib = new int[STEPS];
+    private final NodeHistory history = new NodeHistory();
     private final Map<Long, TaskRecord> tasks = new HashMap<>();
     private int taskStep = -1;
     private NodeUsage latest = NodeUsage.getDefaultInstance();
     private int reportedSecond;
-    private int freshUntil;
-
-    NodeRecord() {
-        Arrays.fill(steps, -1);
-    }
+    private int freshUntil = -1;
+    private boolean filled;
 
     /**
-     *
      * @param second the time on a monotonic clock that starts at 0
      * @param freshUntil the time at which the node has missed so many heartbeats that its usage is out of date
      * @param change the differences, or the whole report
      */
     synchronized void report(int second, int freshUntil, NodeUsage change, boolean whole) {
-        this.reportedSecond = second;
         this.freshUntil = freshUntil;
         if (whole) {
             latest = isValid(change) ? change : NodeUsage.getDefaultInstance();
         } else if (!change.equals(NodeUsage.getDefaultInstance()) && isValid(change)) {
             latest = with(latest, change);
         }
-        if (latest.getMemoryKib() > 0) {
-            int place = second / STEP_SECONDS % STEPS;
-            steps[place] = second / STEP_SECONDS;
-            cpuPercent[place] = latest.getCpuPercent();
-            memoryMib[place] = (int) (latest.getMemoryKib() / KIB_PER_MIB);
-            diskMib[place] = (int) latest.getDiskMib();
-            noteTasks(second / TaskRecord.STEP_SECONDS);
+        note(second, latest);
+    }
+
+    /** Adds to the history only: the latest report is one that this manager has heard itself. */
+    synchronized void note(int second, NodeUsage usage) {
+        reportedSecond = second;
+        if (usage.getMemoryKib() > 0 && isValid(usage)) {
+            history.note(second, usage);
+            noteTasks(second / TaskRecord.STEP_SECONDS, usage);
         }
     }
 
-    /** Called with the first heartbeat of each step. */
-    private void noteTasks(int step) {
+    synchronized void fill(int second, List<Point> points) {
+        history.fill(second, points);
+        filled = true;
+    }
+
+    synchronized boolean isFilled() {
+        return filled;
+    }
+
+    /** Frees the memory of tasks whose history has run out, which matters if the node is silent. */
+    synchronized void forgetOldTasks(int second) {
+        tasks.values().removeIf(task -> task.isOver(second / TaskRecord.STEP_SECONDS));
+    }
+
+    /** Takes the first report of each step. */
+    private void noteTasks(int step, NodeUsage usage) {
         if (step == taskStep) {
             return;
         }
         taskStep = step;
         tasks.values().removeIf(task -> task.isOver(step));
-        for (int i = 0; i < latest.getTasksCount(); i++) {
-            if (tasks.size() < MAX_TASKS || tasks.containsKey(latest.getTasks(i))) {
-                tasks.computeIfAbsent(latest.getTasks(i), _ -> new TaskRecord())
-                        .note(step, latest.getTaskCpuPercent(i), latest.getTaskMemoryKib(i));
+        for (int i = 0; i < usage.getTasksCount(); i++) {
+            if (tasks.size() < MAX_TASKS || tasks.containsKey(usage.getTasks(i))) {
+                tasks.computeIfAbsent(usage.getTasks(i), _ -> new TaskRecord())
+                        .note(step, usage.getTaskCpuPercent(i), usage.getTaskMemoryKib(i));
             }
         }
     }
@@ -131,19 +129,6 @@ final class NodeRecord {
 
     /** Oldest first, without steps in which nothing was heard. */
     synchronized List<Point> history(int second) {
-        var points = new ArrayList<Point>();
-        int last = second / STEP_SECONDS;
-        for (int step = Math.max(0, last - STEPS + 1); step <= last; step++) {
-            int place = step % STEPS;
-            if (steps[place] == step) {
-                points.add(Point.newBuilder()
-                        .setSecondsAgo(second - step * STEP_SECONDS)
-                        .setCpuPercent(cpuPercent[place])
-                        .setMemoryMib(memoryMib[place])
-                        .setDiskMib(diskMib[place])
-                        .build());
-            }
-        }
-        return points;
+        return history.points(second);
     }
 }

@@ -2,20 +2,22 @@ package dev.muster.manager.usage;
 
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.LatestUsageResponse;
+import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/** The usage that nodes have reported to this manager in the last 15 minutes, while it leads. Thread-safe. */
+/** The usage that nodes have reported to this manager as the leader, or that it has copied from the leader. Thread-safe. */
 public final class UsageStore {
     private static final int MISSED_HEARTBEATS = 3;
     private static final int CLEARING_SECONDS = 60;
-    private static final int KEPT_SECONDS = NodeRecord.STEPS * NodeRecord.STEP_SECONDS;
+    private static final int KEPT_SECONDS = NodeHistory.STEPS * NodeHistory.STEP_SECONDS;
 
     private final Map<String, NodeRecord> nodes = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
@@ -34,13 +36,39 @@ public final class UsageStore {
      */
     public void report(String nodeId, HeartbeatRequest heartbeat, Duration period) {
         int now = second();
+        int freshUntil = now + 1 + (int) period.multipliedBy(MISSED_HEARTBEATS).toSeconds();
+        record(nodeId, now).report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
+    }
+
+    /** Adds the leader's latest report of a node to its history. */
+    void copy(String nodeId, NodeUsage usage) {
+        int now = second();
+        record(nodeId, now).note(now, usage);
+    }
+
+    /** Nodes whose earlier history has not been fetched from a leader yet. */
+    List<String> notFilled(int limit) {
+        return nodes.entrySet().stream()
+                .filter(node -> !node.getValue().isFilled())
+                .limit(limit)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    void fill(String nodeId, UsageHistoryResponse history) {
+        int now = second();
+        record(nodeId, now).fill(now, history.getPointsList());
+    }
+
+    private NodeRecord record(String nodeId, int now) {
         int last = cleared.get();
         if (now - last >= CLEARING_SECONDS && cleared.compareAndSet(last, now)) {
             nodes.values().removeIf(node -> !node.reportedSince(now - KEPT_SECONDS));
+            nodes.values().stream()
+                    .filter(node -> !node.reportedSince(now - CLEARING_SECONDS))
+                    .forEach(node -> node.forgetOldTasks(now));
         }
-        int freshUntil = now + 1 + (int) period.multipliedBy(MISSED_HEARTBEATS).toSeconds();
-        nodes.computeIfAbsent(nodeId, _ -> new NodeRecord())
-                .report(now, freshUntil, heartbeat.getUsage(), heartbeat.getWholeUsage());
+        return nodes.computeIfAbsent(nodeId, _ -> new NodeRecord());
     }
 
     /** The latest usage of every node that is reporting. */

@@ -1,7 +1,7 @@
 /**
- * The resource usage of nodes and tasks: processors, memory, disk. Nodes report it with their heartbeats; the leader
- * keeps the last 15 minutes ({@link dev.muster.manager.usage.UsageStore}), in memory only. A new leader begins with an
- * empty store.
+ * The resource usage of nodes and tasks: processors, memory, disk. Nodes report it to the leader with their heartbeats,
+ * and the other managers copy it ({@link dev.muster.manager.usage.UsageCopier}). Each keeps 24 hours of a node and 15
+ * minutes of a task ({@link dev.muster.manager.usage.UsageStore}), in memory only.
  *
  * <p>Code that shows usage, on any manager, asks {@link dev.muster.manager.usage.ClusterUsage}: start reading there.
  * May depend on {@code dev.muster.api} and gRPC.

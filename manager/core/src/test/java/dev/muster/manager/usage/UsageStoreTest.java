@@ -114,21 +114,77 @@ class UsageStoreTest {
     }
 
     @Test
-    void historyHasFifteenMinutesWithoutTheTimeOfSilence() {
-        report("node1", usage(1, 100), true);
-        for (int i = 0; i < 200; i++) {
-            pass(5);
-            report("node1", usage(i + 2, 100), false);
+    void aNodesHistoryHasADayWithoutTheTimeOfSilence() {
+        for (int minute = 0; minute < 30 * 60; minute++) {
+            report("node1", minute % 5 == 2 ? usage(60, 900) : usage(10, 100), true);
+            pass(60);
         }
-        pass(60);
+        pass(3600);
         hearNothingNew("node1");
 
         var history = cluster().history("node1");
-        assertThat(history).hasSize(90 - 5);
-        assertThat(history.getFirst().at()).isEqualTo(NOW.minusSeconds(890));
-        assertThat(history.getLast()).isEqualTo(new ClusterUsage.Point(NOW, 201, 100 << 20, 0));
-        assertThat(history.get(history.size() - 2).at()).isEqualTo(NOW.minusSeconds(60));
+        assertThat(history).hasSize(288 - 12);
+        assertThat(history.getFirst())
+                .as("the mean of the CPU, the peak of the memory")
+                .isEqualTo(new ClusterUsage.Point(NOW.minusSeconds(287 * 300), 20, 900 << 20, 0));
+        assertThat(history.getLast()).isEqualTo(new ClusterUsage.Point(NOW, 10, 100 << 20, 0));
+        assertThat(history.get(history.size() - 2).at()).isEqualTo(NOW.minusSeconds(3900));
         assertThat(cluster().history("stranger")).isEmpty();
+    }
+
+    /** The leader's store, as a follower reaches it. */
+    private record Reached(UsageStore store) implements LeaderUsage {
+        @Override
+        public Optional<LatestUsageResponse> latest() {
+            return Optional.of(store.latest());
+        }
+
+        @Override
+        public Optional<UsageHistoryResponse> history(String nodeId) {
+            return Optional.of(store.history(nodeId));
+        }
+
+        @Override
+        public Optional<TaskUsageHistoryResponse> history(TaskUsageHistoryRequest request) {
+            return Optional.of(store.history(request));
+        }
+    }
+
+    @Test
+    void aManagerThatStartedLateHasTheWholeHistoryWhenTheLeaderIsGone() {
+        for (int step = 0; step < 200; step++) {
+            report("node1", usage(step, 100), true);
+            pass(300);
+        }
+        var follower = new UsageStore(nanos::get);
+        try (var copier = new UsageCopier(follower, new Reached(store))) {
+            for (int round = 0; round < 60; round++) {
+                report("node1", with(usage(7, 700), "a", 5, 500), true);
+                copier.copy();
+                pass(20);
+            }
+        }
+
+        var alone = new ClusterUsage(follower, LeaderUsage.NOBODY, () -> NOW, nanos::get);
+        assertThat(alone.history("node1")).hasSize(204).isEqualTo(cluster().history("node1"));
+        assertThat(alone.history(List.of(task("a"))).get("a"))
+                .hasSize(29)
+                .isEqualTo(cluster().history(List.of(task("a"))).get("a"));
+        assertThat(alone.latest().nodes()).as("a copy is no news of a node").isEmpty();
+    }
+
+    @Test
+    void theHistoriesOfManyNodesAreFetchedInSeveralRounds() {
+        for (int node = 0; node < UsageCopier.HISTORIES_PER_ROUND + 3; node++) {
+            report("node" + node, usage(1, 100), true);
+        }
+        var follower = new UsageStore(nanos::get);
+        try (var copier = new UsageCopier(follower, new Reached(store))) {
+            copier.copy();
+            assertThat(follower.notFilled(1000)).hasSize(3);
+            copier.copy();
+            assertThat(follower.notFilled(1000)).isEmpty();
+        }
     }
 
     @Test
@@ -159,7 +215,7 @@ class UsageStoreTest {
     @Test
     void nodesThatAreGoneAreForgotten() {
         report("node1", usage(1, 100), true);
-        pass(15 * 60 + 1);
+        pass(24 * 3600 + 1);
         report("node2", usage(1, 100), true);
         assertThat(store.history("node1").getPointsList()).isEmpty();
         assertThat(store.size()).isEqualTo(1);

@@ -1,0 +1,63 @@
+package dev.muster.manager.usage;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Copies the leader's usage into a follower's store, so that the history is there if the follower comes to lead. */
+public final class UsageCopier implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(UsageCopier.class.getName());
+
+    /** Shorter than a step of a task's history, so that no step is left out. */
+    private static final int PERIOD_SECONDS = 20;
+
+    private static final int FIRST_SECONDS = 3;
+
+    /** After a start, the last 24 hours of each node are fetched, of so many nodes in a round. */
+    static final int HISTORIES_PER_ROUND = 200;
+
+    private final UsageStore own;
+    private final LeaderUsage leader;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("usage-copier").factory());
+
+    public UsageCopier(UsageStore own, LeaderUsage leader) {
+        this.own = own;
+        this.leader = leader;
+    }
+
+    public void start() {
+        var _ = timer.scheduleWithFixedDelay(this::copySafely, FIRST_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void copySafely() {
+        try {
+            copy();
+        } catch (RuntimeException e) {
+            LOG.log(WARNING, "the leader's history of usage was not copied: {0}", e.toString());
+        }
+    }
+
+    /** One round. It does nothing on the leader, and while there is none. */
+    void copy() {
+        var latest = leader.latest();
+        if (latest.isEmpty()) {
+            return;
+        }
+        latest.get().getNodesMap().forEach(own::copy);
+        for (String nodeId : own.notFilled(HISTORIES_PER_ROUND)) {
+            var history = leader.history(nodeId);
+            if (history.isEmpty()) {
+                return;
+            }
+            own.fill(nodeId, history.get());
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}
