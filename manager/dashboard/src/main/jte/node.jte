@@ -90,6 +90,16 @@
         </tbody>
       </table>
     </section>
+    @if(!view.charts().isEmpty())
+      <section class="section">
+        @template.heading(title = "Usage", note = "in the last 24 hours")
+        <div class="charts">
+          @for(var chart : view.charts())
+            @template.chart(chart = chart)
+          @endfor
+        </div>
+      </section>
+    @endif
     @template.nodeDisk(view = view, may = frame.may(UserRole.OPERATOR))
     <section class="section">
       @template.heading(title = "Labels", note = "Placement constraints choose nodes by them.")

@@ -4,6 +4,7 @@ import dev.muster.stack.document.Value;
 import dev.muster.stack.schema.Shape.Plain;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -87,6 +88,13 @@ public final class Suggestions {
 
     /** {@code did you mean "X"?}, or empty if no word is similar. */
     public static String near(String word, Collection<String> words) {
+        return nearest(word, words)
+                .map(best -> "did you mean \"" + best + "\"?")
+                .orElse("");
+    }
+
+    /** The word with the most similar spelling, if any is similar. */
+    public static Optional<String> nearest(String word, Collection<String> words) {
         int bound = word.length() <= 3 ? 1 : word.length() <= 7 ? 2 : 3;
         String best = "";
         for (String candidate : words) {
@@ -97,7 +105,7 @@ public final class Suggestions {
                 bound = distance - 1;
             }
         }
-        return best.isEmpty() ? "" : "did you mean \"" + best + "\"?";
+        return best.isEmpty() ? Optional.empty() : Optional.of(best);
     }
 
     /** The edit distance between two words: insertions, deletions, replacements and swaps of neighbours. */

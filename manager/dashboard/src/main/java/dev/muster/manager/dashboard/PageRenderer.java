@@ -11,6 +11,7 @@ import dev.muster.manager.dashboard.page.JtenetworkGenerated;
 import dev.muster.manager.dashboard.page.JtenetworksGenerated;
 import dev.muster.manager.dashboard.page.JtenodeGenerated;
 import dev.muster.manager.dashboard.page.JtenodesGenerated;
+import dev.muster.manager.dashboard.page.JtenotFoundGenerated;
 import dev.muster.manager.dashboard.page.JteoverviewGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadGenerated;
 import dev.muster.manager.dashboard.page.JtepayloadsGenerated;
@@ -38,6 +39,7 @@ import dev.muster.manager.dashboard.view.NetworksView;
 import dev.muster.manager.dashboard.view.NodeView;
 import dev.muster.manager.dashboard.view.NodesView;
 import dev.muster.manager.dashboard.view.NotFoundText;
+import dev.muster.manager.dashboard.view.NotFoundView;
 import dev.muster.manager.dashboard.view.Overview;
 import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.PageView;
@@ -114,7 +116,10 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
         boolean seesAudit = request.role() == UserRole.ADMIN;
         return isList()
                 ? render(JtenodesGenerated::render, NodesView.of(model, request.query()))
-                : render(JtenodeGenerated::render, "node", NodeView.of(model, request.name(), seesAudit));
+                : render(
+                        JtenodeGenerated::render,
+                        "node",
+                        NodeView.of(model, request.name(), seesAudit, cluster::nodeHistory));
     }
 
     String health() {
@@ -165,6 +170,10 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
 
     String audit() {
         return render(JteauditGenerated::render, AuditView.of(model, request.query()));
+    }
+
+    String notFound(String sentence) {
+        return render(JtenotFoundGenerated::render, NotFoundView.of(model, request.page(), request.name(), sentence));
     }
 
     private boolean isList() {

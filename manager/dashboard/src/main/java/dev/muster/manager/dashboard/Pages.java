@@ -11,6 +11,7 @@ import dev.muster.manager.dashboard.page.JteshellGenerated;
 import dev.muster.manager.dashboard.session.Reader;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.LogSearch;
+import dev.muster.manager.dashboard.view.PageModel;
 import dev.muster.manager.dashboard.view.Query;
 import dev.muster.manager.gate.Views;
 import dev.muster.rpc.ObjectType;
@@ -73,9 +74,13 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                 PREFIX + "stacks/{name...}/deploy",
                 all,
                 exchange -> send(exchange, "stacks", exchange.pathParameter("name"), PageRenderer::deploy));
-        return router.add("GET", PREFIX + "{page...}", all, exchange -> {
-            throw new HttpFailure(404, "There is no page /" + exchange.pathParameter("page"));
-        });
+        return router.add(
+                "GET",
+                PREFIX + "{page...}",
+                all,
+                exchange -> send(exchange, "unknown", "", _ -> {
+                    throw new HttpFailure(404, "There is no page /" + exchange.pathParameter("page"));
+                }));
     }
 
     private void add(Router router, String page, Rule rule, Function<PageRenderer, String> render) {
@@ -138,14 +143,28 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         var request = new PageRenderer.Request(
                 page, name, exchange.caller().role(), new Query(query), LogSearch.of(exchange::queryAll));
         Views.View view = context.views().of(exchange.caller());
-        String html = cache.page(view, reader + " " + exchange.path() + " " + request, model -> {
-            var freshness = Freshness.of(model.state(), context.contact().get(), model.now());
-            return render.apply(new PageRenderer(request, view, model, context.host(), freshness));
-        });
+        String key = reader + " " + exchange.path() + " " + request;
+        Function<PageModel, PageRenderer> renderer = model -> new PageRenderer(
+                request,
+                view,
+                model,
+                context.host(),
+                Freshness.of(model.state(), context.contact().get(), model.now()));
+        exchange.responseHeader("Muster-User", exchange.caller().name());
+        String html;
+        try {
+            html = cache.page(view, key, renderer.andThen(render));
+        } catch (HttpFailure failure) {
+            if (failure.status() != 404) {
+                throw failure;
+            }
+            html = cache.page(view, "missing " + key, renderer.andThen(missing -> missing.notFound(failure.text())));
+            exchange.respond(404, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
+            return;
+        }
         // An unchanged page is not sent again. The clock in the frame does not count as a change.
         String tag = "\"" + Hashes.of(html.replaceFirst("<time [^>]*>[^<]*</time> <span>UTC", "")) + "\"";
-        exchange.responseHeader("ETag", tag)
-                .responseHeader("Muster-User", exchange.caller().name());
+        exchange.responseHeader("ETag", tag);
         if (exchange.header("If-None-Match").filter(tag::equals).isPresent()) {
             exchange.respond(304);
         } else {

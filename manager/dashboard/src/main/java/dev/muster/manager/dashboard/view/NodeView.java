@@ -9,12 +9,14 @@ import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.dashboard.view.Facts.Fact;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.usage.ClusterUsage.Point;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A node's page: its state, its tasks, and whether it can be taken out of service. Pure.
@@ -31,6 +33,7 @@ public record NodeView(
         List<Task> tasks,
         int more,
         List<Resource> resources,
+        List<UsageCharts.Chart> charts,
         List<Label> labels,
         List<NodeEvents.Event> events,
         List<Fact> facts)
@@ -66,16 +69,18 @@ public record NodeView(
      * Empty if there is no such node, or more than one of that name.
      *
      * @param audit whether to show who has changed it
+     * @param history gives the usage of a node, by its id
      */
-    public static Optional<NodeView> of(PageModel model, String nameOrId, boolean audit) {
+    public static Optional<NodeView> of(
+            PageModel model, String nameOrId, boolean audit, Function<String, List<Point>> history) {
         var called = model.state().nodesCalled(nameOrId);
         return model.state()
                 .node(nameOrId)
                 .or(() -> called.size() == 1 ? called.values().stream().findFirst() : Optional.empty())
-                .map(node -> of(model, node, audit));
+                .map(node -> of(model, node, audit, history.apply(node.getId())));
     }
 
-    private static NodeView of(PageModel model, Node node, boolean audit) {
+    private static NodeView of(PageModel model, Node node, boolean audit, List<Point> history) {
         ClusterState state = model.state();
         List<Task> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
@@ -98,6 +103,7 @@ public record NodeView(
                 tasks.stream().limit(MAX_TASKS).toList(),
                 Math.max(0, tasks.size() - MAX_TASKS),
                 resources(model, node),
+                NodeCharts.of(model, node, history),
                 node.getSpec().getAnnotations().getLabelsMap().keySet().stream()
                         .sorted()
                         .map(key -> new Label(

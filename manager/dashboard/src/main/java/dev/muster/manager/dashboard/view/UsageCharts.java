@@ -19,21 +19,19 @@ import java.util.function.ToLongFunction;
  * @param left tasks that have no line
  */
 public record UsageCharts(List<Chart> charts, int left) {
-    static final int WIDTH = 450;
-    static final int HEIGHT = 80;
     private static final int MAX_LINES = 20;
-    private static final Duration SPAN = Duration.ofMinutes(15);
-    private static final Duration GAP = Duration.ofSeconds(70);
+    private static final ChartLines LINES = new ChartLines(Duration.ofMinutes(15), Duration.ofSeconds(70));
     private static final long NANOS_PER_PERCENT = 10_000_000;
 
     /**
      * A chart.
      *
-     * @param now the current value of the task with the highest usage
+     * @param now the figure beside the title, such as the current value of the task with the highest usage
      * @param top the value at the upper edge
      * @param limit how far from the top the tasks' limit lies; -1 if it is far away, or there is none
      */
-    public record Chart(String title, String now, String top, int limit, String limitText, List<Line> lines) {}
+    public record Chart(
+            String title, String now, String top, int limit, String limitText, String span, List<Line> lines) {}
 
     /** The line for a task, or for one period of it. */
     public record Line(String name, String points, boolean ended) {}
@@ -91,8 +89,10 @@ public record UsageCharts(List<Chart> charts, int left) {
         List<Line> lines = new ArrayList<>();
         for (Series series : all) {
             boolean ended = !TaskStates.active(series.task());
-            parts(series.points())
-                    .forEach(part -> lines.add(new Line(series.name(), line(part, now, value, top), ended)));
+            var values = series.points().stream()
+                    .map(point -> new ChartLines.Value(point.at(), value.applyAsLong(point)))
+                    .toList();
+            LINES.of(values, now, top).forEach(line -> lines.add(new Line(series.name(), line, ended)));
         }
         long latest = all.stream()
                 .filter(series -> TaskStates.active(series.task()))
@@ -103,42 +103,9 @@ public record UsageCharts(List<Chart> charts, int left) {
                 title,
                 unit.apply(latest),
                 unit.apply(top),
-                near ? y(limit, top) : -1,
+                near ? ChartLines.y(limit, top) : -1,
                 limit > 0 ? "limit " + unit.apply(limit) : "",
+                "15 minutes",
                 lines);
-    }
-
-    /** Splits the points at gaps: no line is drawn where a task sent no data for a while. */
-    private static List<List<TaskPoint>> parts(List<TaskPoint> points) {
-        List<List<TaskPoint>> parts = new ArrayList<>();
-        Instant last = Instant.MIN;
-        for (TaskPoint point : points) {
-            if (last.equals(Instant.MIN) || Duration.between(last, point.at()).compareTo(GAP) > 0) {
-                parts.add(new ArrayList<>());
-            }
-            parts.getLast().add(point);
-            last = point.at();
-        }
-        return parts;
-    }
-
-    private static String line(List<TaskPoint> part, Instant now, ToLongFunction<TaskPoint> value, long top) {
-        var text = new StringBuilder();
-        for (TaskPoint point : part) {
-            long age = Math.clamp(Duration.between(point.at(), now).toSeconds(), 0, SPAN.toSeconds());
-            text.append(WIDTH - age * WIDTH / SPAN.toSeconds())
-                    .append(',')
-                    .append(y(value.applyAsLong(point), top))
-                    .append(' ');
-        }
-        // A single point would not be drawn as a line.
-        return part.size() == 1
-                ? text + text.toString().strip()
-                : text.toString().strip();
-    }
-
-    /** The distance from the top, with room for the line's own width. */
-    private static int y(long value, long top) {
-        return (int) (HEIGHT - 2 - (HEIGHT - 4) * Math.min(value, top) / top);
     }
 }

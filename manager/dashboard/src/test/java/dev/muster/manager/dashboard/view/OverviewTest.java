@@ -8,6 +8,7 @@ import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.usage.UsageView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,10 @@ class OverviewTest {
 
         assertThat(overview.summary().sentence()).isEqualTo("node2 cannot apply what it was given.");
         assertThat(overview.problems()).extracting(Problem::reason).containsExactly("Network back: no tunnel.");
-        assertThat(NodeView.of(model(), "node2", false).orElseThrow().summary().more())
+        assertThat(NodeView.of(model(), "node2", false, _ -> List.of())
+                        .orElseThrow()
+                        .summary()
+                        .more())
                 .startsWith("Network back: no tunnel.");
     }
 

@@ -1,0 +1,47 @@
+package dev.muster.manager.dashboard.view;
+
+import dev.muster.api.Node;
+import dev.muster.api.NodeUsage;
+import dev.muster.manager.dashboard.view.ChartLines.Value;
+import dev.muster.manager.dashboard.view.UsageCharts.Chart;
+import dev.muster.manager.dashboard.view.UsageCharts.Line;
+import dev.muster.manager.usage.ClusterUsage.Point;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+
+/** The resource usage of a node in the last 24 hours. The upper edge of each chart is what the node has. Pure. */
+record NodeCharts(List<Point> points, Instant now) {
+    private static final ChartLines LINES = new ChartLines(Duration.ofHours(24), Duration.ofMinutes(8));
+    private static final long NANOS_PER_PERCENT = 10_000_000;
+
+    /** None if nothing is known. */
+    static List<Chart> of(PageModel model, Node node, List<Point> points) {
+        if (points.isEmpty()) {
+            return List.of();
+        }
+        var has = node.getDescription().getResources();
+        long percent = Math.max(1, has.getNanoCpus() / NANOS_PER_PERCENT);
+        long disk =
+                model.usage().node(node.getId()).map(NodeUsage::getDiskSizeMib).orElse(0L) << 20;
+        var charts = new NodeCharts(points, model.now());
+        return List.of(
+                charts.chart("CPU", Point::cpuPercent, percent, value -> 100 * value / percent + " %"),
+                charts.chart("Memory", Point::memoryBytes, has.getMemoryBytes(), Words::bytes),
+                charts.chart("Disk", Point::diskBytes, disk, Words::bytes));
+    }
+
+    private Chart chart(String title, ToLongFunction<Point> value, long total, LongFunction<String> unit) {
+        long peak = points.stream().mapToLong(value).max().orElseThrow();
+        long top = Math.max(1, Math.max(peak, total));
+        var values = points.stream()
+                .map(point -> new Value(point.at(), value.applyAsLong(point)))
+                .toList();
+        var lines = LINES.of(values, now, top).stream()
+                .map(line -> new Line(title, line, false))
+                .toList();
+        return new Chart(title, "up to " + unit.apply(peak), unit.apply(top), -1, "", "24 hours", lines);
+    }
+}
