@@ -134,8 +134,8 @@ test("an update is paused, and goes on", async () => {
   await page.getByRole("button", { name: "Restart…" }).click();
   await page.getByRole("button", { name: "Restart", exact: true }).click();
   await page.getByRole("button", { name: "Pause the update" }).click();
-  await page.getByRole("button", { name: "Go on with the update…" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Go on" }).click();
+  await page.getByRole("button", { name: "Resume the update…" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Resume" }).click();
   await page.getByText("The update of slow goes on.").waitFor();
 });
 
@@ -172,9 +172,9 @@ test("services are found by their state, and several are restarted at once", asy
   await page.getByLabel("State").selectOption("failing");
   await page.getByRole("row", { name: /web/ }).waitFor({ state: "detached" });
   assert.match(page.url(), /state=failing/);
-  await page.getByLabel("Mark lost").check();
-  await page.getByLabel("Mark crash").check();
-  await page.getByRole("button", { name: "Restart marked…" }).click();
+  await page.getByLabel("Select lost").check();
+  await page.getByLabel("Select crash").check();
+  await page.getByRole("button", { name: "Restart selected…" }).click();
   await page.getByRole("button", { name: "Restart", exact: true }).click();
   await page.getByText(/being restarted/).waitFor();
 });
@@ -278,7 +278,7 @@ test("a drain says from the list what becomes of each task", async () => {
 
 test("somebody is invited by a link, chooses a password, changes it, and is signed out by an admin", async () => {
   await open("/users");
-  await page.getByRole("button", { name: "Add somebody…" }).click();
+  await page.getByRole("button", { name: "Add a user…" }).click();
   await page.getByRole("textbox", { name: "Name" }).fill("eve");
   await page.getByRole("button", { name: "Add", exact: true }).click();
   const invitation = await page.locator("[data-link]").innerText();
@@ -292,7 +292,7 @@ test("somebody is invited by a link, chooses a password, changes it, and is sign
 
   await theirs.goto(`${site}/account`);
   await theirs.getByRole("button", { name: "Change password…" }).click();
-  await theirs.getByLabel("Present password").fill("battery horse correct");
+  await theirs.getByLabel("Current password").fill("battery horse correct");
   await theirs.getByLabel("New password", { exact: true }).fill("staple horse correct");
   await theirs.getByLabel("New password again").fill("staple horse correct");
   await theirs.getByRole("button", { name: "Change", exact: true }).click();

@@ -45,7 +45,7 @@
         fields = view.fields(),
         content = @`
           <label>
-            Present password <input name="present" type="password" autocomplete="current-password" required>
+            Current password <input name="present" type="password" autocomplete="current-password" required>
           </label>
           <label>
             New password <input name="password" type="password" autocomplete="new-password" minlength="12" required>

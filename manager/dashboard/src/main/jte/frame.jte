@@ -9,7 +9,7 @@
 <header class="topbar">
   <a class="home" href="/">
     <svg viewBox="0 0 18 18" aria-hidden="true"><path d="M1 2h16v3H1zM1 7h3v9H1zM7.5 7h3v9h-3zM14 7h3v9h-3z"/></svg>
-    ${frame.cluster()}
+    <span title="${frame.cluster()}">${frame.cluster()}</span>
   </a>
   <button class="menu" popovertarget="nav">Menu</button>
   <nav id="nav" popover aria-label="Pages">
@@ -35,6 +35,7 @@
     @template.navLink(frame = frame, page = "secrets", text = "Secrets")
     @template.navLink(frame = frame, page = "configs", text = "Configs")
     @template.navLink(frame = frame, page = "volumes", text = "Volumes")
+    @template.navLink(frame = frame, page = "registries", text = "Registries")
     @if(frame.may(UserRole.ADMIN))
       @template.navLink(frame = frame, page = "users", text = "Users")
       @template.navLink(frame = frame, page = "audit", text = "Audit")
@@ -47,7 +48,7 @@
   </p>
 </header>
 @template.banner(freshness = frame.freshness())
-<main id="main" data-title="${frame.summary().title()} · ${frame.cluster()}"
+<main id="main" tabindex="-1" data-title="${frame.summary().title()} · ${frame.cluster()}"
       data-mark="${frame.summary().mark().css()}">
   <header class="summary">
     <i class="mark ${frame.summary().mark().css()}"></i>

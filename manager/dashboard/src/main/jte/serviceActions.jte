@@ -8,7 +8,7 @@
 @endif
 @if(view.update().isPresent() && view.update().get().paused())
   <button id="open-resume" data-dialog="resume"
-          disabled="${!may}">Go on with the ${view.update().get().noun()}…</button>
+          disabled="${!may}">Resume the ${view.update().get().noun()}…</button>
 @endif
 @if(view.update().isPresent() && !view.update().get().paused())
   <form id="pause" data-path="/do/pause">

@@ -49,9 +49,9 @@
   @template.dialog(
     id = "resume",
     path = "/do/resume",
-    title = "Go on with the " + view.update().get().noun() + " of " + name + "?",
+    title = "Resume the " + view.update().get().noun() + " of " + name + "?",
     command = "muster service update " + name,
-    button = "Go on",
+    button = "Resume",
     fields = view.fields(),
     content = @`<p>${view.update().get().message()}</p>`)
 @endif

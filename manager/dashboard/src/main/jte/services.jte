@@ -34,19 +34,17 @@
       </form>
       @template.unknownParameters(unknown = view.unknown())
       @if(!view.services().rows().isEmpty())
-        <table class="responsive">
+        <table class="responsive services">
           <thead>
             <tr>
-              <th><span class="sr-only">Marked</span></th>
+              <th><span class="sr-only">Selected</span></th>
               <th><a href="${view.query().with("sort", "name")}">Name</a></th>
               <th>State</th>
-              <th class="num">Run</th>
+              <th class="num">Tasks</th>
               <th class="num">
                 <a href="${view.query().with("sort", "-failures")}" title="in the last hour">Failures</a>
               </th>
-              <th>Stack</th>
-              <th>Image</th>
-              <th>Ports</th>
+              <th>Image and ports</th>
               <td></td>
             </tr>
           </thead>
@@ -56,19 +54,28 @@
                 <td>
                   <input type="checkbox" data-keep data-mark id="m-${row.health().id()}"
                          value="${row.fields().get("id")}:${row.fields().get("version")}"
-                         data-name="${row.health().name()}" aria-label="Mark ${row.health().name()}" disabled="${!may}">
+                         data-name="${row.health().name()}" aria-label="Select ${row.health().name()}" disabled="${!may}">
                 </td>
-                <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
-                <td class="wide">@template.serviceStatus(row = row)</td>
-                <td class="num" data-label="Run">${row.health().running()} / ${row.health().desired()}</td>
+                <th scope="row">
+                  <a href="/services/${row.health().name()}">${row.health().name()}</a>
+                  @if(!row.stack().isEmpty())
+                    <small class="muted">stack <a href="/stacks/${row.stack()}">${row.stack()}</a></small>
+                  @endif
+                </th>
+                <td class="wide">
+                  @template.serviceStatus(row = row)
+                  @if(row.failures().count() > 0 && !row.health().mark().isTrouble())
+                    <small class="muted">last failure: ${row.failures().reason()}</small>
+                  @endif
+                </td>
+                <td class="num" data-label="Tasks">${row.health().running()} / ${row.health().desired()}</td>
                 <td class="num" data-label="Failures" title="${row.failures().reason()}">@if(row.failures().count() > 0)
-                  ${row.failures().count()}<span class="muted reason">${row.failures().reason()}</span>
+                  ${row.failures().count()}
                 @endif</td>
-                <td class="secondary">@if(!row.stack().isEmpty())
-                  <a href="/stacks/${row.stack()}">${row.stack()}</a>
-                @endif</td>
-                <td class="mono secondary" title="${row.reference()}">${row.image()}</td>
-                <td class="secondary">${row.ports()}</td>
+                <td class="secondary image">
+                  <span class="mono" title="${row.reference()}">${row.image()}</span>
+                  <span class="muted">${row.ports()}</span>
+                </td>
                 <td class="nowrap num">
                   @if(row.replicas() >= 0)
                     <button class="plain" data-dialog="scale-one" data-set-id="${row.fields().get("id")}"
@@ -84,11 +91,11 @@
           </tbody>
         </table>
         <div class="actions">
-          <button data-dialog="restart-marked" data-marked disabled>Restart marked…</button>
-          <button data-dialog="stop-marked" data-marked disabled>Stop marked…</button>
-          <button data-dialog="start-marked" data-marked disabled>Start marked…</button>
+          <button data-dialog="restart-marked" data-marked disabled>Restart selected…</button>
+          <button data-dialog="stop-marked" data-marked disabled>Stop selected…</button>
+          <button data-dialog="start-marked" data-marked disabled>Start selected…</button>
           @if(!may || frame.may(UserRole.OPERATOR))
-            <button data-dialog="remove-marked" data-marked disabled>Remove marked…</button>
+            <button data-dialog="remove-marked" data-marked disabled>Remove selected…</button>
           @endif
           @if(!may)
             <span class="muted">these need the role responder, removing the role operator</span>

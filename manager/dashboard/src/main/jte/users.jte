@@ -6,7 +6,7 @@
 @template.frame(
   frame = frame,
   actions = @`
-    <button data-dialog="add">Add somebody…</button>
+    <button data-dialog="add">Add a user…</button>
     <a class="btn" href="/audit">Audit</a>
   `,
   content = @`

@@ -90,8 +90,8 @@ async function refresh() {
       const text = await answer.text();
       if (answer.ok || answer.status === 404 || answer.status === 403) {
         tag = answer.headers.get('ETag') || '';
-        const title = answer.status === 404 ? 'There is nothing here.' : 'This is not for you to see.';
-        show(answer.ok ? text : errorPage(title, JSON.parse(text).message));
+        const isPage = answer.headers.get('Content-Type')?.startsWith('text/html');
+        show(isPage ? text : errorPage('Your role may not see this page.', JSON.parse(text).message));
         const who = document.getElementById('user');
         if (who) who.textContent = answer.headers.get('Muster-User');
       } else {
@@ -137,6 +137,7 @@ async function act(path, fields) {
     const result = await answer.json();
     if (!answer.ok) return result.message;
     showDone(result);
+    if (result.next) history.replaceState(null, '', result.next);
     if (fields.then === 'sign-in') await signIn({ name: String(fields.user).trim(), password: fields.password });
   }
   refresh();
@@ -160,10 +161,15 @@ function showDone(done) {
 }
 
 /** @param {string} address */
-function go(address) {
+async function go(address) {
+  const from = location.pathname;
   history.pushState(null, '', address);
   tag = '';
-  refresh();
+  await refresh();
+  if (location.pathname === from || location.hash) return;
+  // A new page begins at its top, also for the keyboard.
+  scrollTo(0, 0);
+  document.getElementById('main')?.focus({ preventScroll: true });
 }
 
 document.addEventListener('click', event => {
@@ -186,9 +192,20 @@ document.addEventListener('change', event => {
   if (choice.name === 'theme') localStorage.setItem('theme', choice.id);
 });
 
+/** The first link of each row. */
+function rowLinks() {
+  return [...document.querySelectorAll('.problems li, tbody tr')].map(row => row.querySelector('a')).filter(link => link !== null);
+}
+
 document.addEventListener('keydown', event => {
   const target = /** @type {Element} */ (event.target);
-  if (target.matches('input, textarea') || document.querySelector('dialog[open]') || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (target.matches('input[type=search]') && (event.key === 'ArrowDown' || event.key === 'Escape')) {
+    // Leaves the filter for the first row, and keeps its text.
+    event.preventDefault();
+    (rowLinks()[0] || document.getElementById('main'))?.focus();
+    return;
+  }
+  if (target.matches('input, textarea, select') || document.querySelector('dialog[open]') || event.ctrlKey || event.metaKey || event.altKey) return;
   const single = document.getElementById('single');
   if (single instanceof HTMLInputElement && !single.checked) return;
   /** @type {HTMLElement | null} */
@@ -205,8 +222,7 @@ document.addEventListener('keydown', event => {
     event.preventDefault();
     filter.focus();
   } else if (event.key === 'j' || event.key === 'k') {
-    const rows = [...document.querySelectorAll('.problems li, tbody tr')].map(row => row.querySelector('a'));
-    const links = rows.filter(row => row !== null);
+    const links = rowLinks();
     const at = links.findIndex(row => row === document.activeElement);
     links[Math.max(0, at + (event.key === 'j' ? 1 : -1))]?.focus();
   }

@@ -132,6 +132,6 @@ record NodeActions(Calls calls) {
                         .setId(node.getId())
                         .setForce(form.has("force"))
                         .build());
-        return new Done(name(node) + " is removed from the cluster.");
+        return new Done(name(node) + " is removed from the cluster.").thenGoTo("/nodes");
     }
 }

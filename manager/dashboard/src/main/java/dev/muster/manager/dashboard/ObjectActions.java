@@ -73,7 +73,7 @@ record ObjectActions(Calls calls) {
         calls.call(
                 ControlCalls.removeNetwork(),
                 RemoveNetworkRequest.newBuilder().setId(form.text("id")).build());
-        return new Done("The network " + name + " is removed.");
+        return new Done("The network " + name + " is removed.").thenGoTo("/networks");
     }
 
     private Html volumeSize(Form form) {
@@ -113,6 +113,7 @@ record ObjectActions(Calls calls) {
                         .setNode(form.text("node"))
                         .setName(name)
                         .build());
-        return new Done("The volume " + name + " is removed from " + form.text("host") + ", with all that was in it.");
+        return new Done("The volume " + name + " is removed from " + form.text("host") + ", with all that was in it.")
+                .thenGoTo("/volumes");
     }
 }

@@ -5,13 +5,26 @@ import java.util.Map;
 /** The result of an action. */
 sealed interface Outcome {
 
-    /** The action succeeded. {@code path} and {@code fields} undo it, and are empty if it cannot be undone. */
-    record Done(String message, String undoLabel, String path, Map<String, String> fields) implements Outcome {
+    /**
+     * The action succeeded. {@code path} and {@code fields} undo it, and are empty if it cannot be undone.
+     *
+     * @param next the page that the browser goes to; empty if it stays
+     */
+    record Done(String message, String undoLabel, String path, Map<String, String> fields, String next)
+            implements Outcome {
         /** For a form that was sent untouched. */
         static final Done NO_CHANGE = new Done("This changes nothing.");
 
         Done(String message) {
             this(message, "", "", Map.of());
+        }
+
+        Done(String message, String undoLabel, String path, Map<String, String> fields) {
+            this(message, undoLabel, path, fields, "");
+        }
+
+        Done thenGoTo(String address) {
+            return new Done(message, undoLabel, path, fields, address);
         }
     }
 

@@ -94,7 +94,7 @@ record PayloadActions(Calls calls) {
         calls.call(
                 ControlCalls.removeSecret(),
                 RemoveSecretRequest.newBuilder().setId(secret.getId()).build());
-        return new Done("The secret " + name + " is removed.");
+        return new Done("The secret " + name + " is removed.").thenGoTo("/secrets");
     }
 
     private Config config(Form form) {
@@ -135,6 +135,6 @@ record PayloadActions(Calls calls) {
         calls.call(
                 ControlCalls.removeConfig(),
                 RemoveConfigRequest.newBuilder().setId(config.getId()).build());
-        return new Done("The config " + name + " is removed.");
+        return new Done("The config " + name + " is removed.").thenGoTo("/configs");
     }
 }

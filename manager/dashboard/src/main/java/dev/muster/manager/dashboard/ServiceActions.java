@@ -148,7 +148,7 @@ record ServiceActions(Calls calls) {
                 .getService();
         return new Done(
                 "The " + UpdateView.noun(paused) + " of " + name(paused) + " is paused.",
-                "Go on",
+                "Resume",
                 "/do/resume",
                 ServiceView.fields(paused));
     }
@@ -184,6 +184,6 @@ record ServiceActions(Calls calls) {
         calls.call(
                 ControlCalls.removeService(),
                 RemoveServiceRequest.newBuilder().setId(service.getId()).build());
-        return new Done(name(service) + " is removed.");
+        return new Done(name(service) + " is removed.").thenGoTo("/services");
     }
 }

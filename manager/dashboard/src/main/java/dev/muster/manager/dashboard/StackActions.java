@@ -51,6 +51,7 @@ record StackActions(Calls calls) {
                         ControlCalls.removeStack(),
                         RemoveStackRequest.newBuilder().setNamespace(stack).build())
                 .getActionsCount();
-        return new Done(stack + " is removed: " + removed + (removed == 1 ? " object." : " objects."));
+        return new Done(stack + " is removed: " + removed + (removed == 1 ? " object." : " objects."))
+                .thenGoTo("/stacks");
     }
 }

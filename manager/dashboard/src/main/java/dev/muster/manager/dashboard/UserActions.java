@@ -83,6 +83,6 @@ record UserActions(Calls calls) {
         calls.call(
                 ControlCalls.removeUser(),
                 RemoveUserRequest.newBuilder().setName(name).build());
-        return new Done("The account of " + name + " is removed.");
+        return new Done("The account of " + name + " is removed.").thenGoTo("/users");
     }
 }
