@@ -38,7 +38,6 @@ import dev.muster.manager.dashboard.view.NetworkView;
 import dev.muster.manager.dashboard.view.NetworksView;
 import dev.muster.manager.dashboard.view.NodeView;
 import dev.muster.manager.dashboard.view.NodesView;
-import dev.muster.manager.dashboard.view.NotFoundText;
 import dev.muster.manager.dashboard.view.NotFoundView;
 import dev.muster.manager.dashboard.view.Overview;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -90,7 +89,7 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                 : render(
                         JteserviceGenerated::render,
                         ServiceView.of(model, request.name(), cluster::usageHistory)
-                                .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(model, request.name()))));
+                                .orElseThrow(() -> new HttpFailure(404, "There is no service " + request.name())));
     }
 
     String serviceForm() {
@@ -99,7 +98,7 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                 request.name().isEmpty()
                         ? ServiceFormView.toCreate(model, request.role())
                         : ServiceFormView.toChange(model, request.name(), request.role())
-                                .orElseThrow(() -> new HttpFailure(404, NotFoundText.service(model, request.name()))));
+                                .orElseThrow(() -> new HttpFailure(404, "There is no service " + request.name())));
     }
 
     String stacks() {
