@@ -76,7 +76,7 @@ public final class ControlCalls {
 
     /** Lists the containers, images and volumes on the disk of one node. */
     public static Call<NodeContentsRequest, NodeContents> nodeContents() {
-        return call("NodeContents", VIEWER, NODE, NodeContentsRequest.parser(), NodeContents.parser());
+        return call("ListNodeContents", VIEWER, NODE, NodeContentsRequest.parser(), NodeContents.parser());
     }
 
     /** Lists what a clean-up of a node would remove. */
