@@ -29,8 +29,11 @@ class DashboardRolesTest {
             viewer /stacks /deploy /stacks/{name...}/deploy
             operator preview deploy remove-stack
 
-            viewer /nodes /volumes
-            operator volume-size remove-volume
+            viewer /registries
+            operator set-registry-login remove-registry-login
+
+            viewer /nodes /volumes GET:/contents/{node}
+            operator volume-size remove-volume check-volume plan-prune prune-node
             admin availability node-label node-unlabel node-role remove-node
 
             viewer /networks /secrets /configs

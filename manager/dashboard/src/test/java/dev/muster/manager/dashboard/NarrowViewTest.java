@@ -71,7 +71,7 @@ class NarrowViewTest {
             "audit");
 
     /** In a page, not in the text of a 404, which repeats the address. */
-    private static final String OBJECT_OF_SHOP = "(?s)<main.*shop(_|[.]yml|</a></th>)|There is shop_db";
+    private static final String OBJECT_OF_SHOP = "(?s)<main.*(?<!There is no [a-z]{1,9} )shop(_|[.]yml|</a></th>)";
 
     /** They show no object of a stack. */
     private static final Set<String> OTHER_PAGES = Set.of("account", "health", "{page...}");
