@@ -120,10 +120,8 @@ final class SpecFields {
         }
         var nested = new SpecFields(networkNames, showsConfidential).of(rest.build());
         var text = nested.entrySet().stream()
-                .map(part -> part.getKey() + "="
-                        + (part.getValue().hidden()
-                                ? Differences.HIDDEN
-                                : part.getValue().text()))
+                .filter(part -> !part.getValue().hidden())
+                .map(part -> part.getKey() + "=" + part.getValue().text())
                 .collect(Collectors.joining(", "));
         var shown = list.getName().equals("networks") ? networkNames.apply(name) : name;
         put(unique(FieldNames.join(path, shown)), text, element, false);

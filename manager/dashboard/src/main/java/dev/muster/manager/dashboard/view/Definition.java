@@ -1,5 +1,6 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.PortAddresses;
 import dev.muster.api.PortConfig;
@@ -17,6 +18,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -123,6 +125,15 @@ public record Definition(List<Group> groups, List<Port> ports, String image, lon
         }
         fields.put("mode", Replicas.mode(spec));
         all.forEach(fields::putIfAbsent);
+        for (Mount mount : spec.getTask().getContainer().getMountsList()) {
+            for (String option :
+                    new TreeSet<>(mount.getVolume().getDriver().getOptionsMap().keySet())) {
+                fields.merge(
+                        "volumes." + mount.getTarget(),
+                        ", volume.options." + option + "=" + Differences.HIDDEN,
+                        String::concat);
+            }
+        }
         // Of a log driver's options, only an address can have a password.
         spec.getTask()
                 .getLogDriver()

@@ -29,6 +29,17 @@ class DefinitionTest {
                         "OptionsEntry.value");
     }
 
+    @Test
+    void aMountsOptionsAreNamedWithoutTheirValues() {
+        var spec = ServiceSpec.newBuilder();
+        var mount =
+                spec.getTaskBuilder().getContainerBuilder().addMountsBuilder().setTarget("/data");
+        mount.getVolumeBuilder().getDriverBuilder().putOptions("o", "password=swordfish");
+        assertThat(shown(spec.build()).toString())
+                .contains("volume.options.o=(hidden)")
+                .doesNotContain("swordfish");
+    }
+
     /** Sets one field at a time, and notes those that do not change the definition. */
     private void walk(Message empty, UnaryOperator<Message> inSpec) {
         for (FieldDescriptor field : empty.getDescriptorForType().getFields()) {
