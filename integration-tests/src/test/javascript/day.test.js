@@ -3,3 +3,4 @@ import "./day/form.js";
 import "./day/node.js";
 import "./day/registry.js";
 import "./day/stack.js";
+import "./day/task.js";

@@ -17,6 +17,7 @@ const PAGES = {
   services: "/services",
   service: "/services/web",
   failing: "/services/crash",
+  task: "/tasks/web.1",
   create: "/create",
   change: "/services/web/change",
   stack: "/stacks/shop",

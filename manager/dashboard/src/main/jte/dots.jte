@@ -1,4 +1,6 @@
 @import dev.muster.manager.dashboard.view.TaskGrid
 @import java.util.List
-@param List<TaskGrid.Dot> dots
-@for(var dot : dots)<i class="mark ${dot.mark().css()}"></i><span class="sr-only">${dot.word()} </span>@endfor
+@param List<TaskGrid.Square> dots
+<%-- Tab leaves them out: the service's page has the same links. --%>
+@for(var dot : dots)<a href="/tasks/${dot.task()}" tabindex="-1"><i class="mark ${dot.mark().css()}"></i><%--
+--%><span class="sr-only">${dot.word()} </span></a>@endfor

@@ -55,7 +55,7 @@
                 <tr>
                   <th scope="row"><a href="/services/${task.service()}">${task.service()}</a></th>
                   <td data-label="Slot">${task.slot()}</td>
-                  <td>@template.status(mark = task.mark(), text = task.state())</td>
+                  <td><i class="mark ${task.mark().css()}"></i><a href="/tasks/${task.id()}">${task.state()}</a></td>
                   <td class="num" data-label="Since">@template.age(age = task.age())</td>
                 </tr>
               @endfor

@@ -66,7 +66,7 @@
             @if(slot.now().isPresent())
               !{var current = slot.now().get();}
               <tr>
-                <th scope="row" data-label="Slot">${slot.name()}</th>
+                <th scope="row" data-label="Slot"><a href="/tasks/${current.id()}">${slot.name()}</a></th>
                 <td>
                   @template.status(mark = current.mark(), text = current.status())
                   @if(frame.may(UserRole.OPERATOR) && current.mark() == Mark.OK)
@@ -82,7 +82,10 @@
                 <td class="num" data-label="Age">@template.age(age = current.age())</td>
                 <td class="num" data-label="CPU">${current.cpu()}</td>
                 <td class="num" data-label="Memory">${current.memory()}</td>
-                <td data-label="Before"><span class="${slot.isTrouble() ? null : "muted"}">${slot.summary()}</span></td>
+                <td data-label="Before">@if(!slot.former().isEmpty())
+                  <a class="${slot.isTrouble() ? null : "muted"}"
+                     href="/tasks/${slot.former().getFirst().id()}">${slot.summary()}</a>
+                @endif</td>
               </tr>
             @else
               <tr>
@@ -99,7 +102,8 @@
                     @for(var task : slot.former())
                       <li>
                         @template.clock(time = task.end())
-                        <span>${task.how()} <span class="muted">${task.where()}</span></span>
+                        <span><a href="/tasks/${task.id()}">${task.how()}</a> <span
+                            class="muted">${task.where()}</span></span>
                       </li>
                     @endfor
                   </ol>

@@ -5,6 +5,7 @@ import './services.js';
 import './service-form.js';
 import './columns.js';
 import './contents.js';
+import './task.js';
 import { reveal, values } from './forms.js';
 import { signInFromAddress, signIn, escaped, sessionHeader, errorPage, hideUnreachable, showUnreachable, showLogin } from './session.js';
 

@@ -26,6 +26,10 @@ class DashboardRolesTest {
 
             operator POST:/terminal/{task} GET:/terminal/{task}
 
+            viewer /tasks GET:/task/{task}/health
+            responder replace-task
+            operator GET:/task/{task}/file GET:/task/{task}/download
+
             viewer /stacks /deploy /stacks/{name...}/deploy
             operator preview deploy remove-stack
 

@@ -164,6 +164,11 @@ public final class ControlCalls {
                 ListTasksResponse.parser());
     }
 
+    /** Gives a task's slot a new task, whatever the restart policy is. */
+    public static Call<ReplaceTaskRequest, ReplaceTaskResponse> replaceTask() {
+        return call("ReplaceTask", RESPONDER, TASK, ReplaceTaskRequest.parser(), ReplaceTaskResponse.parser());
+    }
+
     public static Call<CreateSecretRequest, CreateSecretResponse> createSecret() {
         return call("CreateSecret", OPERATOR, SECRET, CreateSecretRequest.parser(), CreateSecretResponse.parser());
     }

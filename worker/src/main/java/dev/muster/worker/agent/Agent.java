@@ -90,6 +90,9 @@ public final class Agent implements AutoCloseable {
         calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
         calls.addUnary(NodeCall.LIST_VOLUMES, volumeAnswers::list);
         calls.addUnary(NodeCall.REMOVE_VOLUME, volumeAnswers::remove);
+        var taskAnswers = new TaskAnswers(controllers, node.runtime());
+        calls.addUnary(NodeCall.TASK_HEALTH, taskAnswers::health);
+        calls.add(NodeCall.TASK_FILE, taskAnswers::file);
         calls.addUnary(NodeCall.PROBE_PORTS, new PortAnswers()::probe);
     }
 

@@ -1,6 +1,7 @@
 package dev.muster.worker.mount;
 
 import dev.muster.tar.FileNames;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -8,6 +9,7 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -142,6 +144,15 @@ public final class HeldPath implements AutoCloseable {
      */
     public Path path() {
         return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + descriptor);
+    }
+
+    /** The id of the mount that the file is on, as in mountinfo. */
+    String mountId() throws IOException {
+        return Files.readAllLines(Path.of("/proc/self/fdinfo/" + descriptor)).stream()
+                .filter(line -> line.startsWith("mnt_id:"))
+                .map(line -> line.substring("mnt_id:".length()).strip())
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /** The mounts in this process's mount namespace, as the kernel lists them. */
@@ -41,6 +42,20 @@ public final class MountTable {
         } catch (IOException e) {
             throw new UncheckedIOException("could not read " + table, e);
         }
+    }
+
+    /** A mounted file system: its type, such as {@code tmpfs}, and what was mounted. */
+    public record FileSystem(String type, String source) {}
+
+    /** The file system of a held file. Empty if the file's mount is not in the process's mount namespace (any more). */
+    public static Optional<FileSystem> fileSystem(int pid, HeldPath file) throws IOException {
+        var id = file.mountId() + " ";
+        return Files.readAllLines(Path.of("/proc/" + pid + "/mountinfo"), StandardCharsets.ISO_8859_1).stream()
+                .filter(line -> line.startsWith(id))
+                .map(line ->
+                        line.substring(line.indexOf(" - ") + " - ".length()).split(" ", -1))
+                .map(fields -> new FileSystem(fields[0], fields[1]))
+                .findFirst();
     }
 
     public static boolean isMountPoint(Path path) {

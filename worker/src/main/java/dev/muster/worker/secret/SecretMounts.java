@@ -16,6 +16,9 @@ import java.util.TreeSet;
  * this process. It is never swapped, if the kernel supports that. Thread-safe for different tasks.
  */
 public final class SecretMounts {
+    /** The source of these file systems in the table of mounts. */
+    public static final String SOURCE = "muster-secrets";
+
     private static final int PAGE_BYTES = Mounts.pageBytes();
 
     /** For directories and the kernel's own accounting. */
@@ -75,13 +78,13 @@ public final class SecretMounts {
         }
         var options = "mode=0700,size=" + pages * PAGE_BYTES + ",nr_inodes=" + (files.size() + SPARE_INODES);
         try {
-            Mounts.mount("muster-secrets", root, "tmpfs", FLAGS, options + ",noswap");
+            Mounts.mount(SOURCE, root, "tmpfs", FLAGS, options + ",noswap");
         } catch (MountFailure e) {
             if (e.errno() != Mounts.EINVAL) {
                 throw e;
             }
             // Kernels before 6.4 do not know noswap.
-            Mounts.mount("muster-secrets", root, "tmpfs", FLAGS, options);
+            Mounts.mount(SOURCE, root, "tmpfs", FLAGS, options);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.muster.api.NodeProblem;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.worker.health.HealthCheck;
 import dev.muster.worker.health.HealthState;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the steps that {@link TaskPlan} decides for one task, on one virtual thread. Every status is journaled
@@ -46,9 +46,7 @@ final class TaskController {
     private final LastFailure lastFailure;
     private final Thread thread;
 
-    /** Written only by the controller's thread; other threads may read it. */
-    @Nullable
-    private volatile HealthWatch healthWatch;
+    private final CurrentHealthWatch healthWatch = new CurrentHealthWatch();
 
     // Used only by the controller's thread.
     private ContainerSpec spec;
@@ -93,7 +91,12 @@ final class TaskController {
 
     /** Empty while no health check runs. */
     Optional<HealthWatch> health() {
-        return Optional.ofNullable(healthWatch);
+        return healthWatch.active();
+    }
+
+    /** The latest results of the health check, also after the container has ended. */
+    List<ProbeRecord> probes() {
+        return healthWatch.probes();
     }
 
     /** Ends the thread after its current step, and interrupts waits. */
@@ -141,7 +144,7 @@ final class TaskController {
         } finally {
             exitWatch.close();
             portWatch.close();
-            unwatchHealth();
+            healthWatch.end();
         }
     }
 
@@ -189,14 +192,14 @@ final class TaskController {
             case TaskStep.Conclude conclude -> conclude(progress.exit().orElseGet(ContainerExit::lost));
             case TaskStep.Lose lose -> conclude(ContainerExit.lost());
             case TaskStep.Release release -> {
-                unwatchHealth();
+                healthWatch.end();
                 delayCleanup();
                 teardown.release();
                 progress.released();
                 listener.detached(progress.assigned());
             }
             case TaskStep.Erase erase -> {
-                unwatchHealth();
+                healthWatch.end();
                 if (progress.container() == Container.ENDED) {
                     delayCleanup();
                 }
@@ -261,11 +264,11 @@ final class TaskController {
 
     private void stopContainer(boolean forHealth) throws InterruptedException {
         if (forHealth) {
-            progress.unhealthy(lastProbe());
+            progress.unhealthy(healthWatch.lastInShort());
         } else {
             progress.stopping();
         }
-        unwatchHealth();
+        healthWatch.end();
         var end = new AtomicReference<Optional<ContainerExit>>(Optional.empty());
         progress.untilClosed(() -> end.set(teardown.stop(progress.stop().applied(spec))));
         freeHostPorts();
@@ -274,7 +277,7 @@ final class TaskController {
     }
 
     private void conclude(ContainerExit how) {
-        unwatchHealth();
+        healthWatch.end();
         freeHostPorts();
         var now = node.clock().instant();
         var ended = TaskEnding.ended(progress.status(), how, progress.unhealthy(), now);
@@ -302,8 +305,8 @@ final class TaskController {
     }
 
     private void report(TaskStatus status) {
-        var next = progress.remarks().addTo(status);
-        if (next.getState() == TaskState.TASK_RUNNING && healthWatch != null && startedNanos != 0) {
+        var next = TaskTimes.stamped(progress.remarks().addTo(status));
+        if (next.getState() == TaskState.TASK_RUNNING && health().isPresent() && startedNanos != 0) {
             node.startTimes().healthy(node.nanoClock().getAsLong() - startedNanos);
             startedNanos = 0;
         }
@@ -317,7 +320,7 @@ final class TaskController {
 
     private void watchHealth() {
         var check = HealthCheck.of(spec.getHealthcheck());
-        if (check.isEmpty() || healthWatch != null) {
+        if (check.isEmpty() || health().isPresent()) {
             return;
         }
         var status = progress.status();
@@ -325,7 +328,7 @@ final class TaskController {
         var since = Duration.between(
                 Timestamps.instant(status.getTimestamp()), node.clock().instant());
         progress.healthChanged(healthy ? HealthState.Phase.HEALTHY : HealthState.Phase.STARTING);
-        healthWatch = node.health()
+        healthWatch.begin(node.health()
                 .watch(
                         check.get(),
                         since.isNegative() ? Duration.ZERO : since,
@@ -334,23 +337,11 @@ final class TaskController {
                         state -> {
                             events().health(state);
                             progress.healthChanged(state.phase());
-                        });
+                        }));
     }
 
     private ContainerEvents events() {
         return new ContainerEvents(node.events(), progress.assigned());
-    }
-
-    private String lastProbe() {
-        var probes = healthWatch == null ? List.<ProbeRecord>of() : healthWatch.recent();
-        return probes.isEmpty() ? "" : probes.getLast().inShort();
-    }
-
-    private void unwatchHealth() {
-        if (healthWatch != null) {
-            healthWatch.close();
-            healthWatch = null;
-        }
     }
 
     private void failed(TaskStep step, RuntimeException thrown) throws InterruptedException {

@@ -7,6 +7,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
 import dev.muster.worker.health.HealthWatch;
+import dev.muster.worker.health.ProbeRecord;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.lock.StateLock;
 import dev.muster.worker.runtime.ContainerSummary;
@@ -149,6 +150,11 @@ public final class TaskControllers implements AutoCloseable {
     /** A task's health check; empty if it has none, or the container is not running. */
     public Optional<HealthWatch> health(String taskId) {
         return controller(taskId).flatMap(TaskController::health);
+    }
+
+    /** The latest results of a task's health check, oldest first. They stay until the task is deleted or this process ends. */
+    public List<ProbeRecord> probes(String taskId) {
+        return controller(taskId).map(TaskController::probes).orElse(List.of());
     }
 
     private Optional<TaskController> controller(String taskId) {

@@ -3,6 +3,7 @@ package dev.muster.cli.service;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.Service;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.EachOf;
@@ -51,6 +52,7 @@ public final class ServiceCommands {
                         .alias("remove"),
                 ServiceHistory.command(),
                 pause(),
+                replace(),
                 Command.of(
                         "rollback",
                         "[OPTIONS] SERVICE",
@@ -96,6 +98,24 @@ public final class ServiceCommands {
     static Service get(Invocation invocation, String name) {
         var request = GetServiceRequest.newBuilder().setId(name).build();
         return invocation.call(ControlCalls.getService(), request).getService();
+    }
+
+    private static Command replace() {
+        return Command.of(
+                "replace",
+                "TASK",
+                "Ask for a new task in place of one, such as web.2; does not wait until it runs",
+                Flags::none,
+                invocation -> {
+                    var request = ReplaceTaskRequest.newBuilder()
+                            .setId(invocation.arguments().first());
+                    var done = invocation.call(ControlCalls.replaceTask(), request.build());
+                    invocation.print(done.getName()
+                            + (done.getNewTaskId().isEmpty()
+                                    ? " will get a new task"
+                                    : " has the new task " + done.getNewTaskId()));
+                    return 0;
+                });
     }
 
     private static Command pause() {

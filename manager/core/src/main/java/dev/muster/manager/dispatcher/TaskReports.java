@@ -7,6 +7,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
+import dev.muster.api.TaskTimes;
 import dev.muster.api.Timestamps;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -148,7 +149,7 @@ final class TaskReports {
         // Keep the reason why managers stopped the task, unless the report has more to say.
         boolean stopped = TaskStates.stopRequested(task.get());
         var err = stopped && status.getErr().isEmpty() ? known.getErr() : status.getErr();
-        var bounded = status.toBuilder()
+        var bounded = TaskTimes.merged(known, status).toBuilder()
                 .setMessage(bounded(status.getMessage()))
                 .setErr(bounded(err))
                 .clearAppliedAt()

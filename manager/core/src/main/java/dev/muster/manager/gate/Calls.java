@@ -10,10 +10,14 @@ import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.TaskFile;
+import dev.muster.api.TaskFileRequest;
+import dev.muster.api.TaskHealth;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.container.TaskQueries;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.control.stack.KeptStack;
@@ -59,6 +63,7 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.removeService(), (control, q) -> control.services().remove(q));
         on(ControlCalls.getTask(), (control, q) -> control.tasks().get(q));
         on(ControlCalls.listTasks(), (control, q) -> control.tasks().list(q));
+        on(ControlCalls.replaceTask(), (control, q) -> control.tasks().replace(q));
         on(ControlCalls.createSecret(), (control, q) -> control.secrets().create(q));
         on(ControlCalls.getSecret(), (control, q) -> control.secrets().get(q));
         on(ControlCalls.listSecrets(), (control, q) -> control.secrets().list(q));
@@ -149,6 +154,18 @@ public record Calls(Control control, HttpCaller caller) {
     public Conversation<ExecInput, ExecOutput> exec(ExecOrder order) {
         check(ControlCalls.exec());
         return control.execs().open(order);
+    }
+
+    /** The latest results of a task's health check. */
+    public void taskHealth(String taskId, TaskQueries.Receiver<TaskHealth> receiver) throws IOException {
+        check(ControlCalls.getTask());
+        control.taskQueries().health(taskId, receiver);
+    }
+
+    /** A directory or a file of a task's container, for those who may run commands in it. */
+    public void taskFile(TaskFileRequest request, TaskQueries.Receiver<TaskFile> receiver) throws IOException {
+        check(ControlCalls.exec());
+        control.taskQueries().file(request, receiver);
     }
 
     /** Creates an account whose password nobody knows, for {@link #invite}. */

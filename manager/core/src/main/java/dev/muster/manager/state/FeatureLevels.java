@@ -57,6 +57,9 @@ public final class FeatureLevels {
     /** Logins to registries: an older manager cannot read that kind of object. */
     private static final int REGISTRY_LOGINS = 7;
 
+    /** A task that a user wants replaced: an older leader would leave it running. */
+    private static final int TASK_REPLACEMENT = 7;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -84,6 +87,9 @@ public final class FeatureLevels {
         }
         if (change.getObject().getStack().hasInputs()) {
             return STACK_INPUTS;
+        }
+        if (change.getObject().getTask().getReplaceRequested()) {
+            return TASK_REPLACEMENT;
         }
         if (givesRole(change, "responder")) {
             return RESPONDERS;

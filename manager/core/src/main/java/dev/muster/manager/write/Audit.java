@@ -12,9 +12,11 @@ import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Stack;
+import dev.muster.api.Task;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ObjectKey;
+import dev.muster.manager.state.SlotNames;
 import dev.muster.manager.state.StoredObjects;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +27,7 @@ final class Audit {
     /** A stack may have hundreds of services: the first ones tell which stack it was. */
     private static final int MAX_SUBJECTS = 16;
 
-    /** Kinds that users never name themselves: they follow from users' actions. */
+    /** Kinds that follow from users' actions. Users name a task only to replace it. */
     private static final Set<Kind> CONSEQUENCES = Set.of(Kind.KIND_TASK, Kind.KIND_REVISION);
 
     private static final Set<String> SESSIONS = Set.of("Login", "Logout", "ChangePassword");
@@ -36,7 +38,8 @@ final class Audit {
     static AuditEntry of(Actor actor, ChangeSet changeSet, ClusterState state) {
         var entry = AuditEntry.newBuilder().setActor(actor).setAction(changeSet.getOrigin());
         var changes = changeSet.getChangesList().stream()
-                .filter(change -> !CONSEQUENCES.contains(key(change).kind()))
+                .filter(change -> !CONSEQUENCES.contains(key(change).kind())
+                        || changeSet.getOrigin().equals("ReplaceTask"))
                 .limit(MAX_SUBJECTS)
                 .toList();
         var details = new ArrayList<String>();
@@ -94,6 +97,7 @@ final class Audit {
             case Service service -> service.getSpec().getAnnotations().getName();
             case Network network -> network.getSpec().getAnnotations().getName();
             case Node node -> node.getDescription().getHostname();
+            case Task task -> SlotNames.of(state, task);
             case Stack stack -> stack.getId();
             case ClusterLogin login -> login.getId();
             default -> StoredObjects.uniqueName(object);

@@ -45,6 +45,7 @@ final class Actions {
         ImageActions.addTo(actions);
         ServiceFormActions.addTo(actions);
         MarkedServices.addTo(actions);
+        TaskActions.addTo(actions);
         StackActions.addTo(actions);
         NodeActions.addTo(actions);
         PruneActions.addTo(actions);

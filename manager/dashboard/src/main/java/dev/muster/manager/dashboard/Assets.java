@@ -27,6 +27,7 @@ final class Assets {
             "service-form.js",
             "columns.js",
             "contents.js",
+            "task.js",
             "logs.js",
             "forms.js",
             "invited.js",

@@ -21,6 +21,9 @@ import dev.muster.manager.dashboard.page.JteserviceGenerated;
 import dev.muster.manager.dashboard.page.JteservicesGenerated;
 import dev.muster.manager.dashboard.page.JtestackGenerated;
 import dev.muster.manager.dashboard.page.JtestacksGenerated;
+import dev.muster.manager.dashboard.page.JtetaskFilesGenerated;
+import dev.muster.manager.dashboard.page.JtetaskGenerated;
+import dev.muster.manager.dashboard.page.JtetaskMissingGenerated;
 import dev.muster.manager.dashboard.page.JteuserGenerated;
 import dev.muster.manager.dashboard.page.JteusersGenerated;
 import dev.muster.manager.dashboard.page.JtevolumeGenerated;
@@ -34,6 +37,7 @@ import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.HealthView;
 import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.manager.dashboard.view.LogsView;
+import dev.muster.manager.dashboard.view.MissingTaskView;
 import dev.muster.manager.dashboard.view.NetworkView;
 import dev.muster.manager.dashboard.view.NetworksView;
 import dev.muster.manager.dashboard.view.NodeView;
@@ -51,6 +55,8 @@ import dev.muster.manager.dashboard.view.ServiceView;
 import dev.muster.manager.dashboard.view.ServicesView;
 import dev.muster.manager.dashboard.view.StackView;
 import dev.muster.manager.dashboard.view.StacksView;
+import dev.muster.manager.dashboard.view.TaskFilesView;
+import dev.muster.manager.dashboard.view.TaskView;
 import dev.muster.manager.dashboard.view.UserView;
 import dev.muster.manager.dashboard.view.UsersView;
 import dev.muster.manager.dashboard.view.VolumeView;
@@ -99,6 +105,17 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
                         ? ServiceFormView.toCreate(model, request.role())
                         : ServiceFormView.toChange(model, request.name(), request.role())
                                 .orElseThrow(() -> new HttpFailure(404, "There is no service " + request.name())));
+    }
+
+    String task() {
+        String reference = request.name().replaceFirst("/files$", "");
+        var task = TaskView.find(model.state(), reference);
+        if (task.isEmpty()) {
+            return render(JtetaskMissingGenerated::render, MissingTaskView.of(model, reference));
+        }
+        return reference.equals(request.name())
+                ? render(JtetaskGenerated::render, TaskView.of(model, task.get(), cluster::usageHistory))
+                : render(JtetaskFilesGenerated::render, TaskFilesView.of(model, task.get(), request.query()));
     }
 
     String stacks() {

@@ -50,6 +50,7 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
                 PREFIX + "services/{name...}/change",
                 all,
                 exchange -> send(exchange, "services", exchange.pathParameter("name"), PageRenderer::serviceForm));
+        add(router, "tasks", all, PageRenderer::task);
         add(router, "stacks", all, PageRenderer::stacks);
         add(router, "deploy", all, PageRenderer::deploy);
         add(router, "nodes", all, PageRenderer::nodes);

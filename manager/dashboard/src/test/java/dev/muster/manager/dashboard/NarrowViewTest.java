@@ -52,6 +52,7 @@ class NarrowViewTest {
             "services",
             "services/shop_db",
             "services/shop_d",
+            "tasks/shop_db.1",
             "stacks",
             "stacks/shop",
             "stacks/shop/deploy",

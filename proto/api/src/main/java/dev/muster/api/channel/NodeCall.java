@@ -19,6 +19,10 @@ import dev.muster.api.RelayInput;
 import dev.muster.api.RelayOutput;
 import dev.muster.api.RemoveVolumeRequest;
 import dev.muster.api.RemoveVolumeResponse;
+import dev.muster.api.TaskFile;
+import dev.muster.api.TaskFileRequest;
+import dev.muster.api.TaskHealth;
+import dev.muster.api.TaskHealthRequest;
 
 /**
  * The declaration of a call that a manager makes to a node. It begins with a request. Then the caller may send inputs,
@@ -47,6 +51,13 @@ public record NodeCall<Q extends MessageLite, I extends MessageLite, O extends M
 
     public static final NodeCall<PruneNodeRequest, Empty, PruneNodeResponse> PRUNE =
             new NodeCall<>("Prune", PruneNodeRequest.parser(), Empty.parser(), PruneNodeResponse.parser());
+
+    public static final NodeCall<TaskHealthRequest, Empty, TaskHealth> TASK_HEALTH =
+            new NodeCall<>("TaskHealth", TaskHealthRequest.parser(), Empty.parser(), TaskHealth.parser());
+
+    /** Lists a directory in a task's container, or reads a file. */
+    public static final NodeCall<TaskFileRequest, Empty, TaskFile> TASK_FILE =
+            new NodeCall<>("TaskFile", TaskFileRequest.parser(), Empty.parser(), TaskFile.parser());
 
     /** Tests the ports between the node and a host that is about to join. */
     public static final NodeCall<PortProbeSpec, Empty, PortReport> PROBE_PORTS =

@@ -6,27 +6,34 @@ import dev.muster.api.Ids;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.NodeProblems;
+import dev.muster.api.ReplaceTaskRequest;
+import dev.muster.api.ReplaceTaskResponse;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.placement.ReplaceRule;
 import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.SlotNames;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Read-only access to tasks. */
+/** Reads tasks, and asks for their replacement. */
 public final class Tasks {
     private static final Set<String> FILTERS =
             Set.of("id", "name", "label", "service", "node", "desired-state", "_up-to-date", "runtime");
@@ -35,6 +42,9 @@ public final class Tasks {
             .map(TaskStates::display)
             .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> RUNTIMES = Set.of("container", "plugin", "attachment");
+
+    /** The move loop creates the new task at once, unless other tasks of the service have to move first. */
+    private static final Duration NEW_TASK_WAIT = Duration.ofSeconds(2);
 
     private final Transactions transactions;
 
@@ -72,6 +82,31 @@ public final class Tasks {
             }
         }
         return response.putAllRevisions(revisions).build();
+    }
+
+    /** Marks the task. The move loop then replaces it as it would on a drained node. */
+    public ReplaceTaskResponse replace(ReplaceTaskRequest request) {
+        var old = transactions.commit("ReplaceTask", (state, changes) -> {
+            var task = SlotNames.current(state, request.getId()).orElseGet(() -> Lookup.task(state, request.getId()));
+            ReplaceRule.refusal(state, task).ifPresent(why -> {
+                throw ControlFailure.precondition("task " + SlotNames.of(state, task) + " " + why);
+            });
+            changes.update(task.toBuilder().setReplaceRequested(true).build());
+            return task;
+        });
+        transactions.await(state -> successor(state, old).isPresent(), NEW_TASK_WAIT);
+        var state = transactions.afterwards();
+        return ReplaceTaskResponse.newBuilder()
+                .setName(SlotNames.of(state, old))
+                .setNewTaskId(successor(state, old).orElse(""))
+                .build();
+    }
+
+    private static Optional<String> successor(ClusterState state, Task old) {
+        return SlotNames.tasksAround(state, old).stream()
+                .filter(task -> task.getReplaces().equals(old.getId()) && TaskStates.active(task))
+                .map(Task::getId)
+                .findFirst();
     }
 
     /** The task with the problems of its node in its error, where all clients show them. */

@@ -19,10 +19,12 @@ import java.util.TreeMap;
  * Finds the tasks that cannot stay on their node although the node is up: it is drained, no longer meets the
  * constraints, or no longer has the resources that they hold. A task is left to the update of its service if only the new constraints exclude
  * its node: the update keeps it until its successor has a place. A paused node keeps its tasks. Tasks of global services
- * are stopped by their own orchestrators, unless resources are the reason. Caches its results; one thread, one pass.
+ * are stopped by their own orchestrators, unless resources are the reason. A task that a user wants replaced leaves in the
+ * same way. Caches its results; one thread, one pass.
  */
 final class MisplacedTasks {
     private static final String DRAINED = "";
+    private static final String REQUESTED = "";
     private static final String CONSTRAINTS = "assigned node no longer meets constraints";
     private static final String RESOURCES = "assigned node no longer has the resources that are reserved";
 
@@ -34,7 +36,8 @@ final class MisplacedTasks {
     }
 
     /**
-     * The ids of the node's tasks that have to go, each with the reason; the reason is empty if the node is drained.
+     * The ids of the node's tasks that have to go, each with the reason; the reason is empty if the node is drained, or
+     * if a user has asked for the replacement.
      */
     Map<String, String> on(String nodeId) {
         return byNode.computeIfAbsent(nodeId, this::find);
@@ -62,6 +65,9 @@ final class MisplacedTasks {
             case AVAILABILITY_ACTIVE -> measure(node.orElseThrow(), misplaced);
             case AVAILABILITY_PAUSE, UNRECOGNIZED -> {}
         }
+        state.tasksByNode(nodeId).values().stream()
+                .filter(task -> task.getReplaceRequested() && SlotTasks.isPlaced(task))
+                .forEach(task -> misplaced.putIfAbsent(task.getId(), REQUESTED));
         return misplaced;
     }
 

@@ -119,9 +119,7 @@ final class MovePass {
             return;
         }
         var others = others(service, task);
-        boolean mayWait = Mode.of(service) == Mode.REPLICATED
-                && TaskStates.up(task)
-                && RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE;
+        boolean mayWait = Mode.of(service) == Mode.REPLICATED && TaskStates.up(task) && isReplaced(service, task);
         boolean startsFirst = service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST;
         if (!mayWait) {
             stopFirst(service, task, others, reason);
@@ -137,6 +135,10 @@ final class MovePass {
         } else {
             awaitSuccessor(service, task, others.getLast(), reason);
         }
+    }
+
+    private static boolean isReplaced(Service service, Task task) {
+        return task.getReplaceRequested() || RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE;
     }
 
     /** The start loop stops the task when its successor is prepared. This method only ends a wait that is in vain. */
@@ -164,7 +166,7 @@ final class MovePass {
                 .filter(other -> !StopFirst.waits(other) && !misplaced.include(other))
                 .anyMatch(other ->
                         other.getRevision() == service.getRevision() || other.getRevision() == task.getRevision());
-        if (!covered && RestartRule.policy(service).getCondition() != RestartPolicy.Condition.NONE) {
+        if (!covered && isReplaced(service, task)) {
             changes.create(replacements.after(service, task, now).build());
             replacements
                     .successors(service, task)

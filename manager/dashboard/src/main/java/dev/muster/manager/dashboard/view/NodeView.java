@@ -41,7 +41,7 @@ public record NodeView(
     private static final int MAX_TASKS = 200;
     private static final long NANOS = 1_000_000_000;
 
-    public record Task(String service, String slot, Mark mark, String state, Age age) {}
+    public record Task(String id, String service, String slot, Mark mark, String state, Age age) {}
 
     /** A resource: the amounts used, reserved and available in total. */
     public record Resource(String name, Meter meter, String reserved, String all) {}
@@ -85,6 +85,7 @@ public record NodeView(
         List<Task> tasks = state.tasksByNode(node.getId()).values().stream()
                 .filter(TaskStates::active)
                 .map(task -> new Task(
+                        task.getId(),
                         task.getServiceName(),
                         task.getSlot() == 0 ? "" : Long.toString(task.getSlot()),
                         TaskGrid.dot(task).mark(),

@@ -41,7 +41,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
             String cpu,
             String memory) {}
 
-    public record Former(Age end, String how, String where) {}
+    public record Former(String id, Age end, String how, String where) {}
 
     /** Whether the slot needs attention. */
     public boolean isTrouble() {
@@ -61,6 +61,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 former.stream()
                         .limit(MAX_FORMER)
                         .map(task -> new Former(
+                                task.getId(),
                                 model.age(task.getStatus().getTimestamp()),
                                 ExitTexts.brief(state, task),
                                 where(state, task)))
@@ -90,10 +91,7 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
                 Images.version(image),
                 Images.name(image),
                 hostname(state, task.getNodeId()),
-                task.getNetworksList().stream()
-                        .map(network -> network.getAddress().replaceFirst("/.*", ""))
-                        .findFirst()
-                        .orElse(""),
+                TaskView.ownAddress(state, task),
                 model.age(status.getTimestamp()),
                 usage.map(use -> use.cpuPercent() + " %").orElse("–"),
                 usage.map(use -> Words.bytes(use.memoryBytes())).orElse("–"));

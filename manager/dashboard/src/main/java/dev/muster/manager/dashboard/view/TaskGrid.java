@@ -38,9 +38,12 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
      *
      * @param highlighted whether the address highlights this service
      */
-    public record Row(ServiceHealth service, List<List<Dot>> cells, List<Dot> waiting, boolean highlighted) {}
+    public record Row(ServiceHealth service, List<List<Square>> cells, List<Square> waiting, boolean highlighted) {}
 
-    /** A task. */
+    /** A task in the table. */
+    public record Square(String task, Mark mark, String word) {}
+
+    /** The state of a task. */
     public record Dot(Mark mark, String word) {}
 
     /**
@@ -71,13 +74,13 @@ public record TaskGrid(List<Column> columns, List<Row> rows, Meter.Host total, i
 
     private static Row row(
             ClusterState state, ServiceHealth service, List<Node> nodes, String highlighted, boolean ended) {
-        Map<String, List<Dot>> byNode = new HashMap<>();
+        Map<String, List<Square>> byNode = new HashMap<>();
         for (var slot : state.slots(service.id()).values()) {
             for (Task task : slot.values()) {
                 if (ended || TaskStates.active(task)) {
                     Dot dot = TaskStates.active(task) ? SlotView.dot(state, task, slot.values()) : dot(task);
                     byNode.computeIfAbsent(task.getNodeId(), _ -> new ArrayList<>())
-                            .add(dot);
+                            .add(new Square(task.getId(), dot.mark(), dot.word()));
                 }
             }
         }

@@ -1,0 +1,90 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.ControlCalls;
+import dev.muster.api.TaskFileRequest;
+import dev.muster.http.Exchange;
+import dev.muster.http.Gzip;
+import dev.muster.http.HttpFailure;
+import dev.muster.http.Router;
+import dev.muster.manager.dashboard.page.JtetaskFileGenerated;
+import dev.muster.manager.dashboard.page.JtetaskHealthGenerated;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.ObjectType;
+import dev.muster.rpc.Recorded;
+import dev.muster.rpc.RpcFailure;
+import dev.muster.rpc.Rule;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+
+/** The parts of a task's pages that come from its node. The pages load them afterwards. Any thread. */
+record TaskParts(DashboardContext context) {
+
+    private interface Part {
+        void send(Calls calls, Exchange exchange) throws IOException;
+    }
+
+    void addTo(Router router) {
+        Rule files = ControlCalls.exec().rule().recording(Recorded.CONTAINER_ACTION);
+        add(router, "health", Rule.view(ObjectType.TASK), this::health);
+        add(router, "file", files.named("ShowFile"), this::file);
+        add(router, "download", files.named("DownloadFile"), TaskParts::download);
+    }
+
+    private void add(Router router, String name, Rule rule, Part part) {
+        router.add("GET", "/task/{task}/" + name, rule, exchange -> {
+            try {
+                part.send(new Calls(context.control().get(), exchange.caller()), exchange);
+            } catch (RpcFailure failure) {
+                throw new HttpFailure(failure.code().httpStatus(), failure.text());
+            }
+        });
+    }
+
+    private void health(Calls calls, Exchange exchange) throws IOException {
+        calls.taskHealth(
+                exchange.pathParameter("task"),
+                health -> respond(
+                        exchange,
+                        Pages.write(out -> JtetaskHealthGenerated.render(
+                                out, null, health, context.clock().instant()))));
+    }
+
+    private void file(Calls calls, Exchange exchange) throws IOException {
+        int page = exchange.query("page")
+                .filter(text -> text.matches("[0-9]{1,6}"))
+                .map(Integer::parseInt)
+                .orElse(1);
+        var request = request(exchange).setPage(page).build();
+        calls.taskFile(
+                request,
+                file -> respond(
+                        exchange,
+                        Pages.write(out -> JtetaskFileGenerated.render(
+                                out, null, request, file, context.clock().instant()))));
+    }
+
+    /** A failure leaves the response without its end, so that no browser saves a part as the whole file. */
+    private static void download(Calls calls, Exchange exchange) throws IOException {
+        var body = new ArrayList<OutputStream>(1);
+        calls.taskFile(request(exchange).setDownload(true).build(), part -> {
+            if (body.isEmpty()) {
+                body.add(exchange.responseHeader("Content-Disposition", "attachment").stream(
+                        200, "application/octet-stream"));
+            }
+            part.getContent().writeTo(body.getFirst());
+        });
+        body.getFirst().close();
+    }
+
+    private static TaskFileRequest.Builder request(Exchange exchange) {
+        return TaskFileRequest.newBuilder()
+                .setTaskId(exchange.pathParameter("task"))
+                .setPath(exchange.query("path").orElse("/"));
+    }
+
+    private static void respond(Exchange exchange, String html) throws IOException {
+        Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,28 @@
+@import dev.muster.manager.dashboard.view.Frame
+@import dev.muster.manager.dashboard.view.TaskFilesView
+@import dev.muster.rpc.UserRole
+@param Frame frame
+@param TaskFilesView view
+@template.frame(
+  frame = frame,
+  crumb = @`<a href="/tasks/${view.task()}">${view.name()}</a> / files`,
+  content = @`
+    <section class="section">
+      @template.heading(title = "Path")
+      @if(frame.may(UserRole.OPERATOR))
+        <div class="stack files">
+          <nav class="mono" aria-label="Path">
+            <a href="${TaskFilesView.address(view.task(), "/")}">root</a>
+            @for(var step : view.trail())
+              / <a href="${step.address()}">${step.name()}</a>
+            @endfor
+          </nav>
+          <div class="stack" id="task-file" data-keep="${view.part()}" data-task-part="${view.part()}">
+            <p class="muted">Asking the node…</p>
+          </div>
+        </div>
+      @else
+        <p>Reading a task's files needs the role operator.</p>
+      @endif
+    </section>
+  `)
