@@ -66,4 +66,26 @@ class RollbackTargetScenarioTest {
         cluster.run(A_WHILE);
         assertThat(web.images()).containsExactly("v2");
     }
+
+    private void scaleAndRollBack() {
+        change(spec -> spec.setReplicated(spec.getReplicated().toBuilder().setReplicas(3)));
+        cluster.rollBack("web");
+        cluster.run(A_WHILE);
+    }
+
+    @Test
+    void afterAChangeOfReplicasTheImageStays() {
+        change(spec -> Specs.image(spec, "v2"));
+        scaleAndRollBack();
+        assertThat(web.running()).hasSize(1);
+        assertThat(web.images()).containsExactly("v2");
+    }
+
+    @Test
+    void aChangeOfReplicasIsUndoneTogetherWithTheFailedUpdateBeforeIt() {
+        change(spec -> Specs.image(spec, "gone"));
+        scaleAndRollBack();
+        assertThat(web.running()).hasSize(1);
+        assertThat(web.images()).containsExactly("good");
+    }
 }

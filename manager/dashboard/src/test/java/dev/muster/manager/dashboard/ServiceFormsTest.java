@@ -205,6 +205,7 @@ class ServiceFormsTest {
     void theHistoryShowsChangesOfReplicas() {
         post("scale", Map.of("replicas", "3"));
         change(Map.of("replicas", "2", "image", "postgres:16"));
+        assertThat(view().previous()).isEqualTo("15 with 3 tasks");
         assertThat(view().revisions().getFirst().fields())
                 .containsExactly(
                         new Field("image", "postgres:15", "postgres:16"), new Field("deploy.replicas", "3", "2"));

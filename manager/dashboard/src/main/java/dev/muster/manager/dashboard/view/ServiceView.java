@@ -90,11 +90,20 @@ public record ServiceView(
                 Definition.of(state, service));
     }
 
-    /** What a rollback restores: the tag or the image if that differs, otherwise the revision or the number of tasks. */
+    /** What a rollback restores: the tag, the image or the revision, and the number of tasks, each only if it differs. */
     static String previous(Service service) {
         if (!service.hasPreviousSpec()) {
             return "";
         }
+        String version = previousVersion(service);
+        long replicas = Replicas.slots(service.getPreviousSpec());
+        if (replicas == Replicas.slots(service.getSpec())) {
+            return version.isEmpty() ? "the previous settings" : version;
+        }
+        return (version.isEmpty() ? "" : version + " with ") + Words.count(replicas, "task", "tasks");
+    }
+
+    private static String previousVersion(Service service) {
         String before = service.getPreviousSpec().getTask().getContainer().getImage();
         String now = service.getSpec().getTask().getContainer().getImage();
         if (!Images.name(before).equals(Images.name(now))) {
@@ -102,13 +111,9 @@ public record ServiceView(
                     ? Images.version(before)
                     : Images.name(before);
         }
-        if (service.getPreviousRevision() != service.getRevision()) {
-            return "revision " + service.getPreviousRevision();
-        }
-        long replicas = Replicas.of(service.getPreviousSpec());
-        return replicas == Replicas.of(service.getSpec())
-                ? "the previous settings"
-                : Words.count(replicas, "task", "tasks");
+        return service.getPreviousRevision() == service.getRevision()
+                ? ""
+                : "revision " + service.getPreviousRevision();
     }
 
     public static Map<String, String> fields(Service service) {
