@@ -114,7 +114,13 @@ public final class VolumeCommands {
 
     private static int prune(Invocation invocation) {
         boolean all = invocation.is("all");
-        Prune.confirm(invocation, "volume", (all ? " all" : " anonymous") + " volumes of this node that no task uses.");
+        Prune.confirm(
+                invocation,
+                "volume",
+                all
+                        ? " all volumes of this node that no task uses, also those of services that are stopped or scaled to 0."
+                                + "\n`muster node prune --named-volumes NODE` keeps the volumes that services name."
+                        : " anonymous volumes of this node that no task uses.");
         Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
         return 0;
     }
