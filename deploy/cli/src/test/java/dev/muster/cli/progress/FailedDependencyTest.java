@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,5 +83,37 @@ class FailedDependencyTest {
         assertThat(migrate.ended()).isFalse();
         observe(migrate, snapshot("migrate", ONCE, "", task.replace("RUNNING }", "COMPLETE }")), 61);
         assertThat(migrate.done()).isTrue();
+    }
+
+    private static ServiceProgress stopped(String name, boolean unchanged) {
+        var progress = new ServiceProgress(name, unchanged);
+        var service = message(
+                "spec { replicated { replicas: 2 } } stopped {} update_status { state: PAUSED }", Service.class);
+        observe(progress, new Snapshot(service, List.of(), Set.of("n")), 0);
+        return progress;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStoppedServiceIsNotWaitedForAndIsNotCalledConverged(boolean unchanged) {
+        var view = ServiceProgress.together(List.of(stopped("db", unchanged)), View.End.Failed::message);
+        assertThat(view.lines()).containsExactly(new View.Line("db", "stopped: no task is started"));
+        assertThat(view.end()).contains(new View.End.Done(""));
+    }
+
+    @Test
+    void aStoppedDependencyFailsTheWaitWhenTheOtherServicesAreDone() {
+        var migrate = stopped("migrate", true);
+        var app = new ServiceProgress("app", false);
+        observe(app, APP, 0);
+        var withSlow = List.of(app, migrate, new ServiceProgress("slow", false));
+        assertThat(ServiceProgress.together(withSlow, View.End.Failed::message).end())
+                .isEmpty();
+
+        assertThat(ServiceProgress.together(List.of(app, migrate), View.End.Failed::message)
+                        .end())
+                .contains(new View.End.Failed(
+                        "app: waits for migrate, which is stopped\nTo start it: muster service start migrate",
+                        Optional.empty()));
     }
 }
