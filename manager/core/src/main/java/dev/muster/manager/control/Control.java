@@ -5,7 +5,7 @@ import dev.muster.manager.control.container.ContainerCalls;
 import dev.muster.manager.control.container.Execs;
 import dev.muster.manager.control.container.NodeDisks;
 import dev.muster.manager.control.container.PortProbes;
-import dev.muster.manager.control.container.TaskQueries;
+import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.container.Volumes;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.Logs;
@@ -60,7 +60,7 @@ public record Control(
         Logs logs,
         Execs execs,
         ContainerCalls containers,
-        TaskQueries taskQueries,
+        TaskDetails taskDetails,
         Clients clients,
         Audit audit,
         Users users,
@@ -102,7 +102,7 @@ public record Control(
                 new Logs(transactions, logs),
                 new Execs(transactions, nodes),
                 new ContainerCalls(transactions, nodes),
-                new TaskQueries(transactions, nodes),
+                new TaskDetails(transactions, nodes),
                 new Clients(transactions, new ApiSigner(secureRandom, clock), clock),
                 new Audit(transactions),
                 users,

@@ -17,7 +17,7 @@ import dev.muster.api.UpdateServiceRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Route;
 import dev.muster.manager.control.Control;
-import dev.muster.manager.control.container.TaskQueries;
+import dev.muster.manager.control.container.TaskDetails;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.control.service.PreparedChange;
 import dev.muster.manager.control.stack.KeptStack;
@@ -157,15 +157,15 @@ public record Calls(Control control, HttpCaller caller) {
     }
 
     /** The latest results of a task's health check. */
-    public void taskHealth(String taskId, TaskQueries.Receiver<TaskHealth> receiver) throws IOException {
+    public void taskHealth(String taskId, TaskDetails.Receiver<TaskHealth> receiver) throws IOException {
         check(ControlCalls.getTask());
-        control.taskQueries().health(taskId, receiver);
+        control.taskDetails().health(taskId, receiver);
     }
 
     /** A directory or a file of a task's container, for those who may run commands in it. */
-    public void taskFile(TaskFileRequest request, TaskQueries.Receiver<TaskFile> receiver) throws IOException {
+    public void taskFile(TaskFileRequest request, TaskDetails.Receiver<TaskFile> receiver) throws IOException {
         check(ControlCalls.exec());
-        control.taskQueries().file(request, receiver);
+        control.taskDetails().file(request, receiver);
     }
 
     /** Creates an account whose password nobody knows, for {@link #invite}. */

@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /** Asks a task's node for what only it knows. Any thread; blocks, and throws {@link RpcFailure}. */
-public final class TaskQueries {
+public final class TaskDetails {
     /** For each part of an answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -40,7 +40,7 @@ public final class TaskQueries {
     private final NodeChannel nodes;
     private final Semaphore permits = new Semaphore(MAX);
 
-    public TaskQueries(Transactions transactions, NodeChannel nodes) {
+    public TaskDetails(Transactions transactions, NodeChannel nodes) {
         this.transactions = transactions;
         this.nodes = nodes;
     }
