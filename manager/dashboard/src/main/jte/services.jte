@@ -54,7 +54,8 @@
                 <td>
                   <input type="checkbox" data-keep data-mark id="m-${row.health().id()}"
                          value="${row.fields().get("id")}:${row.fields().get("version")}"
-                         data-name="${row.health().name()}" aria-label="Select ${row.health().name()}" disabled="${!may}">
+                         data-name="${row.health().name()}" aria-label="Select ${row.health().name()}"
+                         disabled="${!may}">
                 </td>
                 <th scope="row">
                   <a href="/services/${row.health().name()}">${row.health().name()}</a>

@@ -18,7 +18,8 @@ async function load() {
   inFlight?.abort();
   const filter = document.querySelector('#contents-filter input');
   if (!node || !(filter instanceof HTMLInputElement)) return;
-  const request = inFlight = new AbortController();
+  const request = new AbortController();
+  inFlight = request;
   const slow = setTimeout(() => say('The node has not answered yet. Counting many files can take up to a minute.'), SLOW_MS);
   try {
     const answer = await fetch(`/contents/${node}?${new URLSearchParams({ q: filter.value })}`, { signal: request.signal, headers: sessionHeader() });

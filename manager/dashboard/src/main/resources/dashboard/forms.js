@@ -12,40 +12,18 @@ function quoted(text) {
 }
 
 /**
- * Whether a field is left out of the action and its command: inside [data-changes], those that the user has not changed.
- * @param {HTMLFormElement} form
- * @param {string} name
- */
-function unchanged(form, name) {
-  const field = form.elements.namedItem(name);
-  return field instanceof HTMLInputElement && field.type !== 'checkbox' && !!field.closest('[data-changes]') && field.value === field.defaultValue;
-}
-
-/**
- * The words for all filled fields with a prefix: KEY=VALUE, or KEY for a checkbox.
- * @param {HTMLFormElement} form
- * @param {string} prefix
- */
-function keyed(form, prefix) {
-  return [...form.querySelectorAll('input')]
-    .filter(field => field.name.startsWith(prefix) && (field.type === 'checkbox' ? field.checked : field.value))
-    .map(field => field.name.slice(prefix.length) + (field.type === 'checkbox' ? '' : `=${field.value}`));
-}
-
-/**
  * Writes the form's command. In data-command, {name} is a field's value; {name?--flag $:other} gives the flag for each
- * line of the value, or `other` if the value is empty; {prefix*?--flag $} gives it for each field with the prefix.
+ * line of the value, or `other` if the value is empty.
  * @param {HTMLFormElement} form
  */
 function updateCommand(form) {
   const fields = new FormData(form);
   for (const code of form.querySelectorAll('[data-command]')) {
     if (!(code instanceof HTMLElement)) continue;
-    const command = (code.dataset.command || '').replace(/( ?)\{([\w.*-]+)(?:\?([^}:]*):?([^}]*))?\}/g, (_, space, name, part, other) => {
+    const command = (code.dataset.command || '').replace(/( ?)\{([\w.-]+)(?:\?([^}:]*):?([^}]*))?\}/g, (_, space, name, part, other) => {
       const value = String(fields.get(name) || '').trim();
       if (part !== undefined) {
-        if (unchanged(form, name)) return '';
-        const words = name.endsWith('*') ? keyed(form, name.slice(0, -1)) : value.split(/\s*\n\s*/).filter(Boolean);
+        const words = value.split(/\s*\n\s*/).filter(Boolean);
         const flags = words.map(word => part.replace('$', () => quoted(word))).join(' ') || other;
         return flags && space + flags;
       }
@@ -112,7 +90,7 @@ export async function values(form) {
       let text = '';
       for (let at = 0; at < bytes.length; at += 8192) text += String.fromCharCode(...bytes.subarray(at, at + 8192));
       fields[name] = btoa(text);
-    } else if (!unchanged(form, name)) {
+    } else {
       fields[name] = value;
     }
   }

@@ -189,7 +189,8 @@ function begin(list, lines, warnings) {
   const page = document.createDocumentFragment();
   for (const line of lines) put(page, row(line, lanes));
   list.replaceChildren(page);
-  if (!lanes && lines.every(line => line.end)) list.textContent = warnings.size ? `Its log cannot be read: ${[...warnings].join(', ')}.` : 'Its log is empty.';
+  const textContent = warnings.size ? `Its log cannot be read: ${[...warnings].join(', ')}.` : 'Its log is empty.';
+  if (!lanes && lines.every(line => line.end)) list.replaceChildren(Object.assign(document.createElement('li'), { textContent, className: 'note' }));
 }
 
 /**

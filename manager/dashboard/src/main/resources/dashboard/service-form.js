@@ -257,7 +257,7 @@ document.addEventListener('click', event => {
     fieldsIn(addRow(button, button.dataset.addRow + ++lastRow))[0].focus();
     offerObjects(form);
   } else if (row?.matches('.added')) {
-    /** @type {HTMLElement} */ (row.parentElement?.querySelector('[data-add-row]')).focus();
+    /** @type {HTMLElement | null | undefined} */ (row.parentElement?.querySelector('[data-add-row]'))?.focus();
     row.remove();
   } else if (row) {
     clearMistakes(row);

@@ -25,7 +25,8 @@ record RegistryActions(Calls calls) {
                 .setReplaces(form.number("serial"));
         var login = calls.call(ControlCalls.setRegistryLogin(), request.build()).getLogin();
         return new Done("The cluster logs in to " + login.getId() + " as " + login.getUsername()
-                + (request.getNoCheck() ? ". The login was not checked." : "."));
+                        + (request.getNoCheck() ? ". The login was not checked." : "."))
+                .thenGoTo("/registries");
     }
 
     private Outcome remove(Form form) {
