@@ -3,6 +3,7 @@ package dev.muster.http;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
@@ -74,6 +75,7 @@ public final class WebSocket implements AutoCloseable {
         this.output = new OutboundBytes(channel, BinaryWebSocketFrame::new, this::close);
         var frames = new Frames();
         channel.pipeline()
+                .addBefore(next, null, new Reads())
                 .addBefore(next, null, new WebSocketFrameAggregator(MAX_MESSAGE_BYTES))
                 .addBefore(next, null, frames);
         var pings = channel.eventLoop().scheduleAtFixedRate(frames::ping, PING_SECONDS, PING_SECONDS, TimeUnit.SECONDS);
@@ -98,6 +100,9 @@ public final class WebSocket implements AutoCloseable {
     }
 
     public void send(String text) throws IOException {
+        if (closing) {
+            throw new IOException("the WebSocket is closed");
+        }
         NettyExchange.await(channel.writeAndFlush(new TextWebSocketFrame(text)));
     }
 
@@ -117,6 +122,16 @@ public final class WebSocket implements AutoCloseable {
         Connection.ignoreResult(channel.eventLoop()
                 .schedule(() -> Connection.ignoreResult(channel.close()), CLOSE_SECONDS, TimeUnit.SECONDS));
         channel.read();
+    }
+
+    /** Drops requests to read while a message waits, also the aggregator's for the rest of the next message. */
+    private final class Reads extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void read(ChannelHandlerContext context) {
+            if (inbox.isEmpty() || closing) {
+                context.read();
+            }
+        }
     }
 
     /** Event loop only. */
@@ -144,9 +159,7 @@ public final class WebSocket implements AutoCloseable {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext context) {
-            if (inbox.isEmpty() || closing) {
-                context.read();
-            }
+            context.read();
         }
 
         @Override
