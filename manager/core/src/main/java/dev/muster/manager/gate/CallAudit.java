@@ -81,7 +81,9 @@ public final class CallAudit {
             status = failure.status();
             throw failure;
         } finally {
-            ended(request, recorded, exchange.answered() ? exchange.status() : status);
+            // A switch of protocols comes before the outcome.
+            boolean failedAfterSwitch = status != 0 && exchange.status() == 101;
+            ended(request, recorded, exchange.answered() && !failedAfterSwitch ? exchange.status() : status);
         }
     }
 

@@ -81,7 +81,11 @@ public final class Dashboard implements Handler {
                 .add("GET", "/contents/{node}", ControlCalls.nodeContents().rule(), new ContentsRoute(context)::send)
                 .add("POST", "/lines", ControlCalls.serviceLogs().rule().recording(Recorded.NOTHING), tickets::issue)
                 .add("POST", "/terminal/{task}", exec, tickets::issue)
-                .add("GET", "/terminal/{task}", exec, exchange -> Shell.serve(context, exchange))
+                .add(
+                        "GET",
+                        "/terminal/{task}",
+                        exec.recording(Recorded.CONTAINER_ACTION),
+                        exchange -> Shell.serve(context, exchange))
                 .add("POST", "/logout", Rule.view(ObjectType.OBJECT), logins::logout);
     }
 

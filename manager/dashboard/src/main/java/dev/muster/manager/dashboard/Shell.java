@@ -10,6 +10,7 @@ import dev.muster.api.ExecOutput;
 import dev.muster.api.Task;
 import dev.muster.api.TerminalSize;
 import dev.muster.http.Exchange;
+import dev.muster.http.HttpFailure;
 import dev.muster.http.WebSocket;
 import dev.muster.manager.gate.Calls;
 import dev.muster.manager.state.ClusterState;
@@ -54,13 +55,20 @@ final class Shell {
     private final Semaphore room = new Semaphore(WINDOW);
     private final BlockingQueue<ExecInput> typed = new ArrayBlockingQueue<>(WINDOW);
 
+    /** From then on, the command has its own entries in the audit log. */
+    private boolean opened;
+
     private Shell(DashboardContext context, Exchange exchange, WebSocket socket) {
         this.context = context;
         this.exchange = exchange;
         this.socket = socket;
     }
 
-    /** Serves a request until its shell has ended. */
+    /**
+     * Serves a request until its shell has ended.
+     *
+     * @throws HttpFailure if the shell is refused, for the audit log: the page has been told
+     */
     static void serve(DashboardContext context, Exchange exchange) throws IOException {
         try (WebSocket socket = exchange.webSocket()) {
             var shell = new Shell(context, exchange, socket);
@@ -71,6 +79,9 @@ final class Shell {
                 }
             } catch (RpcFailure failure) {
                 shell.tell(Map.of("refused", failure.text()));
+                if (!shell.opened) {
+                    throw new HttpFailure(failure.code().httpStatus(), failure.text());
+                }
             }
         }
     }
@@ -89,6 +100,7 @@ final class Shell {
         }
         describe(order.getTask());
         try (var command = new Calls(context.control().get(), exchange.caller()).exec(order.build())) {
+            opened = true;
             exchange.onClientGone(() -> room.release(WINDOW));
             exchange.onClientGone(command::close);
             List<Thread> threads = List.of(start(this::receive), start(() -> type(command)));
