@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.Random;
 
 /** The API of a manager whose cluster is one value in memory, without nodes, registries or other managers to query. */
-final class MemoryCluster {
+public final class MemoryCluster {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     /** Later than every time that a request can name: nobody waits for events to come. */
@@ -57,7 +57,7 @@ final class MemoryCluster {
         api = new VersionNegotiation(router, "1");
     }
 
-    private static Control control(ClusterStates states) {
+    public static Control control(ClusterStates states) {
         return Control.of(
                 new Reducing(states),
                 states,

@@ -14,6 +14,7 @@ import dev.muster.api.RemoveSecretRequest;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.manager.difference.Differences;
+import dev.muster.rpc.UserRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ class WholeServiceTest {
 
     private final Managers cluster = new Managers();
     private final Dashboard manager = cluster.manager();
-    private final Map<String, String> session = cluster.signIn(manager);
+    private Map<String, String> session = cluster.signIn(manager);
 
     @BeforeEach
     void create() throws TextFormat.ParseException {
@@ -199,6 +200,73 @@ class WholeServiceTest {
         assertThat(changesSince(before)).containsExactly("deploy.replicas");
         post("restart", dialog(service, "restart"));
         assertThat(changesSince(before)).containsExactly("deploy.replicas", "forced restarts");
+    }
+
+    private void change(String service, Map<String, String> typed) {
+        assertThat(post("change", RenderedForm.fields(plan(service, typed)))).contains("is changed");
+    }
+
+    private void signInAsDeployer() {
+        var given = cluster.sessions.startExternal("oidc:ann", UserRole.DEPLOYER, cluster.now);
+        session = Map.of("Cookie", given.cookie(), "Muster-Key", given.key());
+    }
+
+    private ServiceSpec create(String name, String mode, String container) throws TextFormat.ParseException {
+        cluster.control
+                .services()
+                .create(TextFormat.parse(
+                        "spec { annotations { name: '" + name + "' } " + mode
+                                + " task { container { image: 'nginx:1' env: 'KEY=swordfish' " + container + " } } }",
+                        CreateServiceRequest.class));
+        return spec(name);
+    }
+
+    @Test
+    void aDeployerChangesOnlyTheImageAndTheReplicas() throws TextFormat.ParseException {
+        ServiceSpec before = create(
+                "web",
+                "",
+                "mounts { type: VOLUME source: 'own' target: '/data' } secrets { secret_name: 'one' file { name: 'key' uid: '0' gid: '0' } }");
+        signInAsDeployer();
+        assertThat(form("services/web/change")).containsOnlyKeys("id", "version", "image", "replicas");
+        assertThat(plan("web", Map.of("limit-cpu", "1"))).contains("needs the role operator");
+        assertThat(plan("web", Map.of("image", "nginx:2"))).contains("<dialog").doesNotContain("swordfish");
+        change("web", Map.of("image", "nginx:2", "replicas", "3"));
+        assertThat(changesSince(before)).containsExactlyInAnyOrder("image", "deploy.replicas");
+    }
+
+    @Test
+    void aDeployerOnlyScalesAServiceWithABindMount() throws TextFormat.ParseException {
+        ServiceSpec before = create("web", "", "mounts { type: BIND source: '/srv' target: '/srv' }");
+        signInAsDeployer();
+        assertThat(plan("web", Map.of("image", "nginx:2"))).contains("needs the role operator, because the service");
+        change("web", Map.of("replicas", "3"));
+        assertThat(changesSince(before)).containsExactly("deploy.replicas");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"global {}", "global_job {}", "replicated_job { max_concurrent: 2 total_completions: 3 }"})
+    void otherModesStayAsTheyAre(String mode) throws TextFormat.ParseException {
+        var expected = create("web", mode, "").toBuilder();
+        var fields = form("services/web/change");
+        assertThat(fields.containsKey("replicas")).isEqualTo(!mode.startsWith("global"));
+        assertThat(fields.containsKey("update-order")).isEqualTo(!mode.contains("job"));
+        assertThat(plan("web", Map.of())).contains("This changes nothing");
+        change("web", Map.of("image", "nginx:2"));
+        expected.getTaskBuilder().getContainerBuilder().setImage("nginx:2");
+        assertThat(spec("web")).isEqualTo(expected.build());
+    }
+
+    @Test
+    void theDialogsStopAndStartChangeNothingElse() {
+        var before = cluster.state().serviceNamed("full").orElseThrow();
+        signInAsDeployer();
+        assertThat(post("stop", dialog("full", "stop"))).contains("is being stopped");
+        assertThat(cluster.state().serviceNamed("full").orElseThrow().hasStopped())
+                .isTrue();
+        assertThat(post("start", dialog("full", "start"))).contains("is being started");
+        var after = cluster.state().serviceNamed("full").orElseThrow();
+        assertThat(after.toBuilder().setMeta(before.getMeta()).build()).isEqualTo(before);
     }
 
     @Test

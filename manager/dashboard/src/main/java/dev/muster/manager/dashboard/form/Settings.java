@@ -204,8 +204,16 @@ final class Settings {
                         off.choices(),
                         spec -> off.show().apply(test(spec).equals(NO_CHECK)),
                         (spec, word) -> withTest(spec, (Boolean) off.parse().apply(word) ? NO_CHECK : List.of())),
-                (edit, word) -> edit.flags.addAll(
-                        word.equals("off") ? List.of("--no-healthcheck") : List.of("--health-cmd", "")));
+                Settings::switchHealth);
+    }
+
+    private static void switchHealth(Edit edit, String word) {
+        boolean off = word.equals("off");
+        edit.flags.addAll(off ? List.of("--no-healthcheck") : List.of("--health-cmd", ""));
+        var check = edit.before.getTask().getContainer().getHealthcheck();
+        if (off && !check.toBuilder().clearTest().getAllFields().isEmpty()) {
+            edit.notes.add("The health check keeps its times and retries. The command would remove them.");
+        }
     }
 
     /** A check that runs without a shell stays such a one: the image may have no shell. */
