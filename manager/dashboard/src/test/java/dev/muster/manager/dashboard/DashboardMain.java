@@ -26,7 +26,22 @@ import java.util.concurrent.atomic.AtomicReference;
 /** For {@code deploy/bench.sh}: processor time and bytes of each view, in clusters of three sizes. */
 public final class DashboardMain {
     private static final List<String> PAGES = List.of(
-            "/", "/services", "/services/s0", "/nodes", "/nodes/n0", "/stacks", "/networks", "/health", "/logs");
+            "/",
+            "/services",
+            "/services/s0",
+            "/services/s0/change",
+            "/create",
+            "/tasks/ID",
+            "/nodes",
+            "/nodes/n0",
+            "/stacks",
+            "/networks",
+            "/volumes",
+            "/registries",
+            "/health",
+            "/logs",
+            "/users",
+            "/account");
     private static final int WARM_UPS = 30;
     private static final int ROUNDS = 21;
     private static final int OPERATORS = 20;
@@ -79,14 +94,18 @@ public final class DashboardMain {
                 now::get);
         var router = new Pages(new PageCache(context), context).addTo(new Router(new Gate(_ -> HttpCaller.ROOT)));
         var threads = ManagementFactory.getThreadMXBean();
+        String task = state.tasksByService("s0").iterator().next().getId();
         for (String page : PAGES) {
             long[] nanos = new long[ROUNDS];
             int bytes = 0;
             for (int i = -WARM_UPS; i < ROUNDS; i++) {
                 now.set(now.get().plusSeconds(2));
-                var exchange = new AskedExchange("GET", "/view" + page, Map.of(), "");
+                var exchange = new AskedExchange("GET", "/view" + page.replace("ID", task), Map.of(), "");
                 long begun = threads.getCurrentThreadCpuTime();
                 router.handle(exchange);
+                if (exchange.status() != 200) {
+                    throw new IllegalStateException(page + " answers " + exchange.status());
+                }
                 if (i >= 0) {
                     nanos[i] = threads.getCurrentThreadCpuTime() - begun;
                     bytes = exchange.answer().getBytes(StandardCharsets.UTF_8).length;
