@@ -2,6 +2,7 @@ package dev.muster.manager.simulation.faults;
 
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
+import dev.muster.api.Service;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.simulation.faults.RaftMessage.Entry;
@@ -41,6 +42,8 @@ final class Coverage implements History.Observer {
         FAILURE,
         /** A task of a job came to its end. */
         JOB_TASK_DONE,
+        /** A user stopped a service. */
+        STOP,
         /** An update came to its end. */
         UPDATE,
         /** An update stopped after failures, or was taken back. */
@@ -95,6 +98,7 @@ final class Coverage implements History.Observer {
             });
         }
         for (var id : step.touched().ids(Kind.KIND_SERVICE)) {
+            step.state().service(id).filter(Service::hasStopped).ifPresent(_ -> count(Seen.STOP));
             step.state()
                     .service(id)
                     .map(service -> service.getUpdateStatus().getState())

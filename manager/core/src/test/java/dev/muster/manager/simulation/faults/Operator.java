@@ -9,10 +9,13 @@ import dev.muster.api.GetServiceRequest;
 import dev.muster.api.ListSecretsRequest;
 import dev.muster.api.RemoveNodeRequest;
 import dev.muster.api.RemoveServiceRequest;
+import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.StartServiceRequest;
+import dev.muster.api.StopServiceRequest;
 import dev.muster.api.UpdateNodeRequest;
 import dev.muster.api.UpdateSecretRequest;
 import dev.muster.api.UpdateServiceRequest;
@@ -118,13 +121,15 @@ final class Operator {
 
     private Consumer<Control> wish() {
         var service = services.get(random.nextInt(services.size()));
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(14)) {
             case 0, 1, 2 -> this::count;
             case 3, 4 -> this::look;
             case 5 -> control -> remove(control, service);
             case 6 -> control -> scale(control, service);
             case 7 -> control -> rollBack(control, service);
             case 8 -> random.nextInt(NODES_KEPT) == 0 ? this::removeNode : this::setAvailability;
+            case 9 -> control -> stopOrStart(control, find(control, service));
+            case 10 -> control -> replace(control, service);
             default -> control -> update(control, service);
         };
     }
@@ -240,6 +245,31 @@ final class Operator {
         }
     }
 
+    private void stopOrStart(Control control, Service before) {
+        var after = (before.hasStopped()
+                        ? control.services()
+                                .start(StartServiceRequest.newBuilder()
+                                        .setId(before.getId())
+                                        .build())
+                        : control.services()
+                                .stop(StopServiceRequest.newBuilder()
+                                        .setId(before.getId())
+                                        .build()))
+                .getService();
+        events.add(name + (before.hasStopped() ? " has started " : " has stopped ") + before.getId());
+        ledger.acknowledgedService(after.getId(), after.getMeta().getVersion(), history.current());
+    }
+
+    private void replace(Control control, String service) {
+        var tasks = List.copyOf(
+                history.current().tasksByService(find(control, service).getId()));
+        if (!tasks.isEmpty()) {
+            var task = tasks.get(random.nextInt(tasks.size())).getId();
+            control.tasks().replace(ReplaceTaskRequest.newBuilder().setId(task).build());
+            events.add(name + " has replaced " + task);
+        }
+    }
+
     private void remove(Control control, String service) {
         var before = find(control, service);
         ledger.removing(before.getId());
@@ -301,8 +331,8 @@ final class Operator {
                         .allMatch(node -> node.getSpec().getAvailability() == Availability.AVAILABILITY_ACTIVE)
                 && services.stream()
                         .flatMap(service -> state.serviceNamed(service).stream())
-                        .allMatch(service ->
-                                RandomSpecs.modest(service.getSpec()).build().equals(service.getSpec()));
+                        .allMatch(service -> !service.hasStopped()
+                                && RandomSpecs.modest(service.getSpec()).build().equals(service.getSpec()));
     }
 
     /** Wants only what is possible, and asks until it is granted. Inside a fiber. */
@@ -316,6 +346,9 @@ final class Operator {
             if (history.current().serviceNamed(service).isPresent()) {
                 var before = find(control, service);
                 change(control, before, RandomSpecs.modest(before.getSpec()), "is as it is to stay");
+                if (before.hasStopped()) {
+                    stopOrStart(control, before);
+                }
             }
         }
     }
