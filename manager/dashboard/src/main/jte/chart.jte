@@ -9,7 +9,7 @@
     <span class="muted">${chart.top()}</span>
   </figcaption>
   <svg class="chart" viewBox="0 0 450 80" preserveAspectRatio="none" role="img"
-       aria-label="${chart.title()} in the last ${chart.span()}: ${chart.now()}">
+       aria-label="${chart.title()} over ${chart.span()}: ${chart.now()}">
     @if(chart.limit() >= 0)
       <line class="limit" x1="0" x2="450" y1="${chart.limit()}" y2="${chart.limit()}"/>
     @endif

@@ -92,7 +92,7 @@
     </section>
     @if(!view.charts().isEmpty())
       <section class="section">
-        @template.heading(title = "Usage", note = "in the last 24 hours")
+        @template.heading(title = "Usage", note = "up to 24 hours, in steps of 5 minutes; CPU is their mean")
         <div class="charts">
           @for(var chart : view.charts())
             @template.chart(chart = chart)

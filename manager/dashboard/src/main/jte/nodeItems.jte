@@ -10,6 +10,7 @@
         <th>${title}</th>
         <th>Used by</th>
         <th class="num">Size</th>
+        <td></td>
       </tr>
     </thead>
     <tbody>
@@ -22,14 +23,14 @@
             @else
               ${row.use()}
             @endif
-            @if(!removeFrom.isEmpty())
-              <form data-path="/do/check-volume">
-                @template.fields(fields = Map.of("node", removeFrom, "volume", row.name(), "needed", row.use()))
-                <button class="plain" aria-label="Remove the volume ${row.name()}">Remove…</button>
-              </form>
-            @endif
           </td>
           <td class="num" data-label="${title} size">${row.size()}</td>
+          <td class="num">@if(!removeFrom.isEmpty())
+            <form data-path="/do/check-volume">
+              @template.fields(fields = Map.of("node", removeFrom, "volume", row.name(), "needed", row.use()))
+              <button class="plain" aria-label="Remove the volume ${row.name()}">Remove…</button>
+            </form>
+          @endif</td>
         </tr>
       @endfor
     </tbody>

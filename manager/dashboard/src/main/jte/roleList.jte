@@ -4,7 +4,7 @@
     <dt>viewer</dt>
     <dd>sees everything but values of environment variables and passwords in mount options, and reads logs</dd>
     <dt>responder</dt>
-    <dd>also scales, restarts and rolls back services, and pauses their updates</dd>
+    <dd>also scales, stops, restarts and rolls back services, and pauses their updates</dd>
     <dt>deployer</dt>
     <dd>
       also changes the image of a service that cannot reach its host. An image can read the secrets, variables

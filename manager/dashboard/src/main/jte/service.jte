@@ -175,7 +175,7 @@
           @template.dialog(
             id = "to" + revision.number(),
             path = "/do/rollback",
-            title = "Go back to revision " + revision.number() + " and replace " + view.health().running() + " tasks?",
+            title = "Go back to revision " + revision.number() + " and replace the tasks?",
             command = "muster service rollback --to " + revision.number() + " " + view.health().name(),
             button = "Back to " + revision.number(),
             fields = revision.back(),

@@ -2,6 +2,9 @@
 @param ServiceView view
 @param boolean may
 @param boolean mayChange
+@if(view.stopped())
+  <button id="open-start" class="primary" data-dialog="start" disabled="${!may}">Start…</button>
+@endif
 @if(!view.previous().isEmpty())
   <button id="open-back" class="${view.health().mark().isTrouble() ? "primary" : null}" data-dialog="back"
           disabled="${!may}">Roll back to ${view.previous()}…</button>
@@ -20,9 +23,7 @@
 @if(view.definition().replicas() >= 0)
   <button id="open-scale" data-dialog="scale" disabled="${!may}">Scale…</button>
 @endif
-@if(view.stopped())
-  <button id="open-start" class="primary" data-dialog="start" disabled="${!may}">Start…</button>
-@else
+@if(!view.stopped())
   <button id="open-restart" data-dialog="restart" disabled="${!may}">Restart…</button>
   @if(!view.job())
     <button id="open-stop" data-dialog="stop" disabled="${!may}">Stop…</button>

@@ -14,11 +14,11 @@
 @template.dialog(
   id = "restart",
   path = "/do/restart",
-  title = "Replace all " + view.health().running() + " tasks of " + name + "?",
+  title = "Restart " + name + "?",
   command = "muster service update --force " + name,
   button = "Restart",
   fields = view.fields(),
-  content = @`<p>New tasks replace the old ones by the update policy of the service.</p>`)
+  content = @`<p>New tasks replace the old ones and the failed ones, by the update policy of the service.</p>`)
 @template.dialog(
   id = "stop",
   path = "/do/stop",
@@ -58,7 +58,7 @@
 @template.dialog(
   id = "remove",
   path = "/do/remove-service",
-  title = "Remove " + name + " and stop its " + view.health().running() + " tasks?",
+  title = "Remove " + name + " and stop its tasks?",
   command = "muster service rm " + name,
   button = "Remove",
   fields = view.fields(),

@@ -23,7 +23,7 @@
             <tr>
               <th>Name</th>
               <th>State</th>
-              <th class="num">Run</th>
+              <th class="num">Tasks</th>
               <th>Image</th>
               <th>Ports</th>
             </tr>
@@ -33,7 +33,7 @@
               <tr>
                 <th scope="row"><a href="/services/${row.health().name()}">${row.health().name()}</a></th>
                 <td class="wide">@template.serviceStatus(row = row)</td>
-                <td class="num" data-label="Run">${row.health().running()} / ${row.health().desired()}</td>
+                <td class="num" data-label="Tasks">${row.health().running()} / ${row.health().desired()}</td>
                 <td class="mono secondary">${row.image()}</td>
                 <td class="secondary">${row.ports()}</td>
               </tr>

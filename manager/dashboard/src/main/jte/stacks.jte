@@ -17,7 +17,7 @@
                 <th>Name</th>
                 <th>State</th>
                 <th class="num">Services</th>
-                <th class="num">Run</th>
+                <th class="num">Tasks</th>
                 <th>Deployed</th>
               </tr>
             </thead>
@@ -27,7 +27,7 @@
                   <th scope="row"><a href="/stacks/${row.name()}">${row.name()}</a></th>
                   <td class="wide">@template.status(mark = row.mark(), text = row.status())</td>
                   <td class="num" data-label="Services">${row.services()}</td>
-                  <td class="num" data-label="Run">${row.running()} / ${row.desired()}</td>
+                  <td class="num" data-label="Tasks">${row.running()} / ${row.desired()}</td>
                   <td data-label="Deployed">@if(row.deployed().isPresent())
                     @template.clock(time = row.deployed().get())
                     @if(!row.by().isEmpty())

@@ -12,6 +12,7 @@ import { signInFromAddress, signIn, escaped, sessionHeader, errorPage, hideUnrea
 /** @type {{ morph(old: Element, html: string, options: object): void }} */
 const morpher = /** @type {any} */ (globalThis).Idiomorph;
 const POLL_MS = 2000;
+const TOAST_MS = 20000;
 const MAX_PAUSE_MS = 15000;
 
 let tag = '';
@@ -20,6 +21,8 @@ let failures = 0;
 let inFlight;
 /** @type {number | undefined} */
 let next;
+/** @type {number | undefined} */
+let toastEnd;
 let afterG = false;
 
 /**
@@ -99,6 +102,9 @@ async function refresh() {
         throw new Error(text);
       }
     }
+    const clock = document.querySelector('.clock time');
+    const now = answer.headers.get('Muster-Time');
+    if (clock && now && document.getElementById('banner')?.dataset.readOnly !== 'true') clock.textContent = now;
     failures = 0;
     const old = document.getElementById('banner')?.dataset.readOnly === 'true';
     document.body.classList.toggle('stale', old);
@@ -145,8 +151,11 @@ async function act(path, fields) {
   return '';
 }
 
-/** @param {{ message: string, undoLabel: string, path: string, fields: Record<string, string> }} done */
-function showDone(done) {
+/**
+ * An error, or a message with a way back, stays until it is closed.
+ * @param {{ message: string, undoLabel: string, path: string, fields: Record<string, string> }} done
+ */
+function showDone(done, isError = false) {
   const toast = /** @type {HTMLElement | null} */ (document.querySelector('.toast'));
   const text = toast?.querySelector('span');
   const button = toast?.querySelector('button');
@@ -156,9 +165,11 @@ function showDone(done) {
   button.onclick = async () => {
     toast.hidden = true;
     const error = done.path ? await act(done.path, done.fields) : '';
-    if (error) showDone({ message: error, undoLabel: '', path: '', fields: {} });
+    if (error) showDone({ message: error, undoLabel: '', path: '', fields: {} }, true);
   };
   toast.hidden = false;
+  clearTimeout(toastEnd);
+  if (!done.path && !isError) toastEnd = setTimeout(() => { toast.hidden = true; }, TOAST_MS);
 }
 
 /** @param {string} address */

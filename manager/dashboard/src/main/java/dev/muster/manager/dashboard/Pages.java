@@ -9,6 +9,7 @@ import dev.muster.http.Router;
 import dev.muster.manager.dashboard.page.JtedocumentGenerated;
 import dev.muster.manager.dashboard.page.JteshellGenerated;
 import dev.muster.manager.dashboard.session.Reader;
+import dev.muster.manager.dashboard.view.Age;
 import dev.muster.manager.dashboard.view.Freshness;
 import dev.muster.manager.dashboard.view.LogSearch;
 import dev.muster.manager.dashboard.view.PageModel;
@@ -167,7 +168,10 @@ record Pages(PageCache cache, DashboardContext context, Function<Exchange, Reade
         String tag = "\"" + Hashes.of(html.replaceFirst("<time [^>]*>[^<]*</time> <span>UTC", "")) + "\"";
         exchange.responseHeader("ETag", tag);
         if (exchange.header("If-None-Match").filter(tag::equals).isPresent()) {
-            exchange.respond(304);
+            exchange.responseHeader(
+                            "Muster-Time",
+                            new Age(context.clock().instant(), context.clock().instant()).clock())
+                    .respond(304);
         } else {
             Gzip.respond(exchange, "text/html; charset=utf-8", html.getBytes(StandardCharsets.UTF_8));
         }

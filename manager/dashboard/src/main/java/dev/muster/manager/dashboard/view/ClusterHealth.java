@@ -203,7 +203,14 @@ public record ClusterHealth(
                     "It has " + Words.count(nodes, "node", "nodes") + ".",
                     "ready");
         }
-        return unsettled.orElseGet(
-                () -> new Summary(Mark.OK, "All services are healthy.", tolerance.text(false), "healthy"));
+        return unsettled
+                .map(some -> some.mark() == Mark.OK
+                        ? new Summary(
+                                Mark.OK,
+                                some.sentence(),
+                                (some.more() + " " + tolerance.text(false)).strip(),
+                                some.title())
+                        : some)
+                .orElseGet(() -> new Summary(Mark.OK, "All services are healthy.", tolerance.text(false), "healthy"));
     }
 }

@@ -81,11 +81,21 @@ public record ContentsView(List<Fact> totals, Age measured, Table containers, Ta
                         case "restarting", "paused" -> Mark.WARN;
                         default -> Mark.OFF;
                     },
-                    item.getKind() == NodeItem.Kind.CONTAINER ? item.getState() : NodeItems.use(item),
+                    item.getKind() == NodeItem.Kind.CONTAINER ? item.getState() : use(item),
                     size(item),
                     Images.name(item.getImage()),
                     Words.join(item.getPortsList(), Tables::port),
                     new Age(Timestamps.instant(item.getCreatedAt()), now));
+        }
+
+        /** The containers of tasks are named by their slots, each once. */
+        private static String use(NodeItem item) {
+            var names = item.getUsersList().stream()
+                    .map(name -> name.replaceFirst("[.][a-z0-9]{25}$", ""))
+                    .distinct()
+                    .toList();
+            return NodeItems.use(
+                    item.toBuilder().clearUsers().addAllUsers(names).build());
         }
 
         private static String port(PortConfig port) {

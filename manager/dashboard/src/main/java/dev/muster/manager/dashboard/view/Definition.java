@@ -100,7 +100,8 @@ public record Definition(List<Group> groups, List<Port> ports, String image, lon
                     ? field.replaceFirst("^deploy\\.", "")
                     : topic.prefix.matcher(field).replaceFirst("");
             String text = value.length() > MAX_CHARACTERS ? value.substring(0, MAX_CHARACTERS) + "…" : value;
-            topics.computeIfAbsent(topic, _ -> new ArrayList<>()).add(new Fact(name, text));
+            topics.computeIfAbsent(topic, _ -> new ArrayList<>())
+                    .add(new Fact(name.replaceFirst("^platforms#[0-9]+$", "or"), text));
         });
         return new Definition(
                 topics.entrySet().stream()

@@ -54,7 +54,7 @@ public record Diagnosis(
                 Words.sentence((shown ? cause.brief() : cause.text()) + often),
                 hint(state, service, health),
                 cause.original().equals(cause.text()) ? "" : cause.original(),
-                Fix.of(health.name(), cause),
+                Fix.of(state, service, slot, cause),
                 cause.kind() == Cause.Kind.LABEL ? MissingLabel.of(state, service) : Optional.empty()));
     }
 

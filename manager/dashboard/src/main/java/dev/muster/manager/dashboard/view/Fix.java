@@ -1,9 +1,13 @@
 package dev.muster.manager.dashboard.view;
 
+import dev.muster.api.Service;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.rpc.UserRole;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A button that mends a problem, or leads to its explanation. Pure.
@@ -13,8 +17,8 @@ import java.util.List;
  */
 public record Fix(String label, String address, String dialog, UserRole role) {
 
-    /** The changes that address a cause, the most likely first. */
-    static List<Fix> of(String service, Cause cause) {
+    /** The most likely one is first. */
+    private static List<Fix> of(String service, Cause cause) {
         Fix image = new Fix("Change the image…", "/services/" + service + "/change#image", "", UserRole.DEPLOYER);
         Fix placement = change(service, "Change the placement…", "placement");
         return switch (cause.kind()) {
@@ -44,6 +48,21 @@ public record Fix(String label, String address, String dialog, UserRole role) {
                                 "See what it waits for", "/services/" + encoded(cause.subject()), "", UserRole.VIEWER));
             case EXIT, ELSEWHERE, UNKNOWN -> List.of();
         };
+    }
+
+    /** The changes that address a cause, and a restart if the slot gets no further task by itself. */
+    static List<Fix> of(ClusterState state, Service service, Optional<SlotHealth> failing, Cause cause) {
+        String name = service.getSpec().getAnnotations().getName();
+        List<Fix> fixes = new ArrayList<>(of(name, cause));
+        if (failing.filter(slot -> slot.isGivenUp(state, service)).isPresent()) {
+            fixes.addFirst(new Fix("Restart…", "/services/" + name, "restart", UserRole.RESPONDER));
+        }
+        if (cause.kind() == Cause.Kind.LOGIN && state.logins().containsKey(registry(cause))) {
+            fixes.replaceAll(fix -> fix.address().startsWith("/registries")
+                    ? new Fix("See the login", "/registries", "", fix.role())
+                    : fix);
+        }
+        return fixes;
     }
 
     static Fix rollBack(String service) {

@@ -14,7 +14,8 @@ import java.util.function.ToLongFunction;
 
 /** The resource usage of a node in the last 24 hours. The upper edge of each chart is what the node has. Pure. */
 record NodeCharts(List<Point> points, Instant now) {
-    private static final ChartLines LINES = new ChartLines(Duration.ofHours(24), Duration.ofMinutes(8));
+    private static final Duration GAP = Duration.ofMinutes(8);
+    private static final int MAX_HOURS = 24;
     private static final long NANOS_PER_PERCENT = 10_000_000;
 
     /** None if nothing is known. */
@@ -39,9 +40,20 @@ record NodeCharts(List<Point> points, Instant now) {
         var values = points.stream()
                 .map(point -> new Value(point.at(), value.applyAsLong(point)))
                 .toList();
-        var lines = LINES.of(values, now, top).stream()
-                .map(line -> new Line(title, line, false))
-                .toList();
-        return new Chart(title, "up to " + unit.apply(peak), unit.apply(top), -1, "", "24 hours", lines);
+        // A shorter history gets the whole width too.
+        long hours = Math.min(
+                MAX_HOURS, Duration.between(points.getFirst().at(), now).toHours() + 1);
+        var lines = new ChartLines(Duration.ofHours(hours), GAP)
+                .of(values, now, top).stream()
+                        .map(line -> new Line(title, line, false))
+                        .toList();
+        return new Chart(
+                title,
+                "up to " + unit.apply(peak),
+                unit.apply(top),
+                -1,
+                "",
+                Words.count(hours, "hour", "hours"),
+                lines);
     }
 }

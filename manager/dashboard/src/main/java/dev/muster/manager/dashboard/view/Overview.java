@@ -116,10 +116,10 @@ public record Overview(
     private static Problem service(PageModel model, ServiceHealth health) {
         ClusterState state = model.state();
         Service service = state.service(health.id()).orElseThrow();
-        Optional<Task> failed = Diagnosis.failed(
-                state, service, health, ServiceHealth.failing(ServiceHealth.slots(state, service, model.now())));
+        Optional<SlotHealth> slot = ServiceHealth.failing(ServiceHealth.slots(state, service, model.now()));
+        Optional<Task> failed = Diagnosis.failed(state, service, health, slot);
         Cause cause = failed.map(task -> ExitTexts.cause(state, task)).orElse(health.cause());
-        List<Fix> fixes = new ArrayList<>(Fix.of(health.name(), cause));
+        List<Fix> fixes = new ArrayList<>(Fix.of(state, service, slot, cause));
         // A rollback that only changes the number of tasks mends no failure.
         if (service.hasPreviousSpec()
                 && service.getPreviousRevision() != service.getRevision()

@@ -198,6 +198,11 @@ public record PlanView(
 
     static Field field(FieldChange change) {
         String name = change.getField().replaceFirst("^environment\\.", "");
+        if (!change.getHidden()
+                && change.getBefore().isEmpty()
+                && change.getAfter().isEmpty()) {
+            return new Field(name, "", change.hasAfter() ? "added" : "removed");
+        }
         if (!change.getHidden()) {
             return new Field(name, shortDigests(change.getBefore()), shortDigests(change.getAfter()));
         }

@@ -53,6 +53,7 @@ public record ServiceHealth(
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    private static final String GIVEN_UP = "Its restart policy allows no more attempts";
     private static final String FAILED = "failed";
     private static final String FAILING = "failing";
 
@@ -159,8 +160,13 @@ public record ServiceHealth(
         return switch (status) {
             case FAILED -> "has failed";
             case FAILING -> "keeps failing";
-            default -> "has " + counts();
+            default -> running > desired ? "needs attention" : "has " + counts();
         };
+    }
+
+    /** Whether no task is desired: it was stopped, or scaled to 0. */
+    boolean isStopped() {
+        return mark == Mark.OFF && desired == 0;
     }
 
     /** Whether fewer tasks run than desired. */
@@ -199,7 +205,7 @@ public record ServiceHealth(
         return failing(slots)
                 .map(slot -> new Trouble(
                         slot.since(),
-                        slot.failure(state, now),
+                        slot.failure(state, now) + (slot.isGivenUp(state, service) ? ". " + GIVEN_UP : ""),
                         slot.last().map(task -> ExitTexts.cause(state, task)).orElse(Cause.NONE)))
                 .or(() -> waiting(of(slots, Kind.WAITING).toList()))
                 .or(() -> paused(state, service))

@@ -35,7 +35,7 @@ final class ServiceSummaries {
                 .filter(one -> one.mark() == Mark.RUN || one.isShort())
                 .toList();
         if (some.isEmpty()) {
-            return Optional.empty();
+            return stopped(all);
         }
         ServiceHealth first = some.getFirst();
         String statuses = String.join(
@@ -45,8 +45,26 @@ final class ServiceSummaries {
                 some.size() == 1
                         ? first.name() + " is " + first.status() + ": " + first.counts() + "."
                         : some.size() + " services are " + statuses + ".",
-                some.size() < all.size() ? "The other services are healthy." : "",
+                some.size() == all.size()
+                        ? ""
+                        : all.stream().anyMatch(ServiceHealth::isStopped)
+                                ? "The other services are healthy or stopped."
+                                : "The other services are healthy.",
                 first.status()));
+    }
+
+    /** A stop is wanted, so it is no problem. But such a service is not healthy either. */
+    private static Optional<Summary> stopped(List<ServiceHealth> all) {
+        List<ServiceHealth> some = all.stream().filter(ServiceHealth::isStopped).toList();
+        if (some.isEmpty()) {
+            return Optional.empty();
+        }
+        String which =
+                some.size() == 1 ? some.getFirst().name() + " is stopped." : some.size() + " services are stopped.";
+        return Optional.of(
+                some.size() == all.size()
+                        ? new Summary(Mark.OFF, which, "", "stopped")
+                        : new Summary(Mark.OK, which, "The other services are healthy.", "healthy"));
     }
 
     private static Summary trouble(ServiceHealth health, String runs, String risk) {

@@ -95,7 +95,7 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
         Predicate<ServiceHealth> like = switch (query.text("state")) {
             case "failing" -> health -> health.mark().isTrouble();
             case "updating" -> ServiceHealth::updating;
-            case "stopped" -> health -> health.mark() == Mark.OFF && health.desired() == 0;
+            case "stopped" -> ServiceHealth::isStopped;
             case "below" -> health -> health.running() < health.desired();
             default -> _ -> true;
         };

@@ -5,6 +5,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.placement.NodeEligibility;
@@ -126,6 +127,15 @@ record SlotHealth(Kind kind, Task task, Optional<Task> last) {
     private boolean isInARow() {
         return task.getRestarts().hasSince()
                 && (TaskStates.active(task) || RestartRule.lifetime(task).compareTo(RestartRule.STABLE_AFTER) < 0);
+    }
+
+    /** Whether the slot of a service that should last stays empty, because its restart policy allows no further task. */
+    boolean isGivenUp(ClusterState state, Service service) {
+        return kind == Kind.FAILING
+                && TaskStates.ended(task)
+                && !Mode.of(service).job()
+                && !Dependencies.isToComplete(state, service)
+                && !RestartRule.again(RestartRule.policy(service), Mode.of(service), task);
     }
 
     /** Why a failing or restarting slot has no task that lasts. */

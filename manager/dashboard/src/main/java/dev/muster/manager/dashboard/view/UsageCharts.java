@@ -85,7 +85,7 @@ public record UsageCharts(List<Chart> charts, int left) {
         long max = Math.max(
                 1, all.stream().mapToLong(series -> series.max(value)).max().orElse(1));
         boolean near = limit > 0 && limit <= max * 3;
-        long top = near ? Math.max(limit, max) : max;
+        long top = near ? Math.max(limit, max) : max + Math.ceilDiv(max, 2);
         List<Line> lines = new ArrayList<>();
         for (Series series : all) {
             boolean ended = !TaskStates.active(series.task());

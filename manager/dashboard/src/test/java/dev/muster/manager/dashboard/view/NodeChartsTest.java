@@ -19,6 +19,7 @@ class NodeChartsTest {
         var node = Node.newBuilder();
         node.getDescriptionBuilder().getResourcesBuilder().setNanoCpus(4_000_000_000L);
         var points = List.of(
+                new Point(NOW.minus(Duration.ofHours(24)), 0, 1, 1),
                 new Point(NOW.minus(Duration.ofMinutes(725)), 0, 1, 1),
                 new Point(NOW.minus(Duration.ofHours(12)), 200, 1, 1),
                 new Point(NOW, 100, 1, 1));
@@ -27,6 +28,8 @@ class NodeChartsTest {
                 .getFirst();
 
         assertThat(cpu.now()).isEqualTo("up to 50 %");
-        assertThat(cpu.lines()).extracting(UsageCharts.Line::points).containsExactly("224,78 225,40", "450,59 450,59");
+        assertThat(cpu.lines())
+                .extracting(UsageCharts.Line::points)
+                .containsExactly("0,78 0,78", "224,78 225,40", "450,59 450,59");
     }
 }

@@ -75,6 +75,31 @@ class ProblemsTest {
     }
 
     @Test
+    void aServiceWithoutFurtherAttemptsSaysSoAndOffersARestart() {
+        var spec = Specs.image(Specs.service("web"), "crash");
+        spec.getTaskBuilder().getRestartBuilder().setMaxAttempts(2);
+        cluster.create(spec);
+        cluster.create(Specs.image(Specs.service("other"), "crash"));
+        cluster.run(MINUTE.multipliedBy(3));
+
+        assertThat(problem("web").reason()).endsWith(". Its restart policy allows no more attempts.");
+        assertThat(problem("web").fixes()).extracting(Fix::label).startsWith("Restart…");
+        assertThat(problem("other").reason()).doesNotContain("attempts");
+        assertThat(problem("other").fixes()).extracting(Fix::label).doesNotContain("Restart…");
+    }
+
+    @Test
+    void aServiceWithoutTasksIsNoProblemAndIsNotCalledHealthy() {
+        cluster.create(Specs.replicated("web", 0));
+        cluster.create(Specs.replicated("api", 2));
+        cluster.run(MINUTE);
+
+        assertThat(overview().problems()).isEmpty();
+        assertThat(overview().summary().sentence()).isEqualTo("web is stopped.");
+        assertThat(overview().summary().more()).startsWith("The other services are healthy. ");
+    }
+
+    @Test
     void anUpdateThatFailsOffersARollbackAndShowsTheLastLine() {
         cluster.create(Specs.service("web"));
         cluster.run(MINUTE);

@@ -71,11 +71,11 @@ class ServiceViewTest {
         cluster.create(Specs.replicated("web", 1));
         cluster.run(Duration.ofMinutes(20));
         UsageCharts.Chart memory = web().use().charts().getLast();
-        assertThat(memory.top()).isEqualTo("100 MB");
+        assertThat(memory.top()).isEqualTo("150 MB");
         assertThat(memory.lines())
                 .extracting(UsageCharts.Line::points)
                 .as("interrupted where the task was not heard of")
-                .containsExactly("0,40 15,2", "450,2 450,2");
+                .containsExactly("0,53 15,28", "450,28 450,28");
     }
 
     @Test
