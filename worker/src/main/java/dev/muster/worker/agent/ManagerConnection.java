@@ -128,6 +128,12 @@ final class ManagerConnection implements AgentSession.Owner {
             setConnected(false, String.valueOf(e.getMessage()));
             LOG.log(Level.WARNING, "no session: {0}", e.getMessage());
             return backoff.pause();
+        } catch (RuntimeException e) {
+            // If this thread ended, the node would stay down for good while its daemon seems well.
+            setConnected(false, e.toString());
+            LOG.log(Level.ERROR, "the session with the managers has failed, and begins again", e);
+            backoff.slowDown();
+            return backoff.pause();
         }
     }
 

@@ -64,6 +64,16 @@ class AgentConnectionTest {
     }
 
     @Test
+    void connectsAgainAfterAnUnexpectedException() throws Exception {
+        var manager = node.manager();
+        node.failsOnce.set(true);
+        node.connect(manager.address());
+
+        awaitSession(manager);
+        assertThat(node.failsOnce).isFalse();
+    }
+
+    @Test
     void remembersTheLeadershipAcrossRestarts() throws Exception {
         var manager = node.manager();
         node.connect(manager.address());

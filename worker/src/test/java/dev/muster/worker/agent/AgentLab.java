@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** An agent on a fake runtime, with the notifications to its daemon, fake managers, and their messages. */
 final class AgentLab implements AutoCloseable {
@@ -45,6 +46,7 @@ final class AgentLab implements AutoCloseable {
     final List<FakeManager> managers = new ArrayList<>();
     TaskLab lab;
     Agent agent;
+    final AtomicBoolean failsOnce = new AtomicBoolean();
     volatile NodeDescription description =
             NodeDescription.newBuilder().setHostname("host-1").build();
     final Heard heard = new Heard();
@@ -100,7 +102,12 @@ final class AgentLab implements AutoCloseable {
         agent = new Agent(
                 lab.services,
                 (address, port) -> lab.network,
-                () -> description,
+                () -> {
+                    if (failsOnce.getAndSet(false)) {
+                        throw new IllegalStateException("a fault of the program");
+                    }
+                    return description;
+                },
                 new HostUsage(Path.of("/proc"), directory),
                 exchange -> exchange.respond(
                         200, "text/plain", (exchange.method() + " " + exchange.path()).getBytes(UTF_8)),
