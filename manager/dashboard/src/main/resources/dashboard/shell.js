@@ -108,7 +108,7 @@ async function open() {
   } else if (end.refused) say('bad', `Not started: ${end.refused}.`);
   else if (end.error?.startsWith('ended: no input')) say('off', 'Closed after 30 minutes without input.');
   else if (end.error) say('bad', `Failed: ${end.error}.`);
-  else if (end.code === undefined) say('bad', 'The connection was lost, or your session or role has ended.');
+  else if (end.code === undefined) say('bad', 'The connection has ended: a daemon has stopped, the leader has changed, or your session or role has ended.');
   else say('off', `Ended with exit code ${end.code}.`);
 }
 

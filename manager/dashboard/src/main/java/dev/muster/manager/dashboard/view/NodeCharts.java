@@ -36,7 +36,7 @@ record NodeCharts(List<Point> points, Instant now) {
 
     private Chart chart(String title, ToLongFunction<Point> value, long total, LongFunction<String> unit) {
         long peak = points.stream().mapToLong(value).max().orElseThrow();
-        long top = Math.max(1, Math.max(peak, total));
+        long top = Math.max(1, total > 0 ? Math.max(peak, total) : peak + peak / 2);
         var values = points.stream()
                 .map(point -> new Value(point.at(), value.applyAsLong(point)))
                 .toList();

@@ -96,7 +96,7 @@ class ProblemsTest {
 
         assertThat(overview().problems()).isEmpty();
         assertThat(overview().summary().sentence()).isEqualTo("web is stopped.");
-        assertThat(overview().summary().more()).startsWith("The other services are healthy. ");
+        assertThat(overview().summary().more()).startsWith("The other services are healthy.");
     }
 
     @Test
