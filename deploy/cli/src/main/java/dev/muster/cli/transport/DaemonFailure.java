@@ -10,8 +10,8 @@ public final class DaemonFailure extends RuntimeException {
      * docker's clients. Only quoted text is certain to be a command, and not part of the user's input.
      */
     private static final Pattern DOCKER = Pattern.compile(
-            "(?<=[\"'`])docker (?=(client|config|container|context|image|info|network|node|secret|service|stack|swarm|"
-                    + "system|user|version|volume)["
+            "(?<=[\"'`])docker (?=(client|config|container|context|image|info|network|node|registry|secret|service|"
+                    + "stack|swarm|system|user|version|volume)["
                     + " \"'`])");
 
     private final String code;
