@@ -115,7 +115,10 @@ class DashboardIT {
     @Test
     @Order(6)
     void thePageShowsThatManagersHaveFailed() throws IOException {
-        cluster.type(1, "muster service create --quiet --name web busybox sleep 1h")
+        cluster.type(1, """
+            muster registry login -u muster --password-stdin myregistry.com <%s &&
+            muster service create --quiet --name web --init myregistry.com/library/nginx:alpine sleep 1h
+            """.formatted(cluster.variable("MUSTER_REGISTRY_PASSWORD_FILE")))
                 .ok();
         int leader = new SwarmView(cluster).leader(1);
         int here = leader == 1 ? 2 : 1;
@@ -140,6 +143,14 @@ class DashboardIT {
             cluster.host("start", here);
             report = new BrowserReport(browser.awaitExit(Duration.ofMinutes(3)), browser.out());
         }
+        // The nodes have got the login from each leader, and follow the last one.
+        Eventually.within(
+                Duration.ofMinutes(1),
+                () -> assertThat(cluster.type(
+                                        1,
+                                        "docker service ls --format '{{.Replicas}}' --filter name=web; docker node ls --format '{{.Status}}'")
+                                .out())
+                        .isEqualTo("2/2\n" + "Ready\n".repeat(4)));
     }
 
     @TestFactory
@@ -154,6 +165,7 @@ class DashboardIT {
         Eventually.within(
                 Duration.ofMinutes(1),
                 () -> cluster.type(1, "muster service rm web").ok());
+        cluster.type(1, "muster registry logout myregistry.com").ok();
         var swarm = new SwarmView(cluster);
         new Transcript(cluster, swarm.leader(1), "muster").play("metrics-token");
     }
