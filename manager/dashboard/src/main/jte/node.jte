@@ -41,7 +41,7 @@
         <p class="muted">Nothing runs there.</p>
       @else
         <div class="stack">
-          <table class="responsive">
+          <table class="responsive node-tasks">
             <thead>
               <tr>
                 <th>Service</th>

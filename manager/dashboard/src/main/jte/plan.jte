@@ -28,6 +28,11 @@
           <li data-line="${note.line() > 0 ? Integer.toString(note.line()) : null}" data-file="${note.file()}"
               data-short="${note.what()}">
             ${note.text()}
+            @if(note.text().contains("muster registry login"))
+              <a href="/registries">Add a login</a>
+            @elseif(note.text().matches("(?s).*secrets? not found.*"))
+              <a href="/secrets">Create a secret</a>
+            @endif
           </li>
         @endfor
       </ol>

@@ -184,7 +184,7 @@ function outdatePreview() {
 }
 
 /** @param {string} why */
-const noPreview = why => `<p class="error" data-mark="bad" data-summary="There is no preview.">${escaped(why)}</p>`;
+const noPreview = why => `<section class="section" data-mark="bad" data-summary="There is no preview."><header><h2>Changes</h2></header><p class="error">${escaped(why)}</p></section>`;
 
 /** Shows what the stack files would change, and the fields for what they name. */
 async function preview() {

@@ -190,9 +190,7 @@ public record ClusterHealth(
         }
         return unserved.isEmpty()
                 ? "Every published port is still served."
-                : "Nobody answers at a published port of "
-                        + Words.list(unserved.stream().limit(3).toList())
-                        + (unserved.size() > 3 ? " and " + (unserved.size() - 3) + " more." : ".");
+                : "Nobody answers at a published port of " + Words.few(unserved) + ".";
     }
 
     private Summary healthy() {

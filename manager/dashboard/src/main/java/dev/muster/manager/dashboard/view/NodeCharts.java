@@ -8,12 +8,14 @@ import dev.muster.manager.dashboard.view.UsageCharts.Line;
 import dev.muster.manager.usage.ClusterUsage.Point;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /** The resource usage of a node in the last 24 hours. The upper edge of each chart is what the node has. Pure. */
 record NodeCharts(List<Point> points, Instant now) {
+    private static final Duration STEP = Duration.ofMinutes(5);
     private static final Duration GAP = Duration.ofMinutes(8);
     private static final int MAX_HOURS = 24;
     private static final long NANOS_PER_PERCENT = 10_000_000;
@@ -37,9 +39,13 @@ record NodeCharts(List<Point> points, Instant now) {
     private Chart chart(String title, ToLongFunction<Point> value, long total, LongFunction<String> unit) {
         long peak = points.stream().mapToLong(value).max().orElseThrow();
         long top = Math.max(1, total > 0 ? Math.max(peak, total) : peak + peak / 2);
-        var values = points.stream()
-                .map(point -> new Value(point.at(), value.applyAsLong(point)))
-                .toList();
+        var values = new ArrayList<Value>();
+        points.forEach(point -> values.add(new Value(point.at(), value.applyAsLong(point))));
+        // The newest step is still under way, so its line reaches the edge.
+        Value last = values.getLast();
+        if (last.at().isBefore(now) && last.at().plus(STEP).isAfter(now)) {
+            values.add(new Value(now, last.value()));
+        }
         // A shorter history gets the whole width too.
         long hours = Math.min(
                 MAX_HOURS, Duration.between(points.getFirst().at(), now).toHours() + 1);

@@ -103,7 +103,6 @@ public record NodesView(Summary summary, Page<Row> nodes) implements PageView {
     }
 
     private static String names(List<Node> nodes) {
-        List<String> first = Nodes.names(nodes.subList(0, Math.min(3, nodes.size())));
-        return nodes.size() > 3 ? String.join(", ", first) + " and " + (nodes.size() - 3) + " more" : Words.list(first);
+        return Words.few(Nodes.names(nodes));
     }
 }

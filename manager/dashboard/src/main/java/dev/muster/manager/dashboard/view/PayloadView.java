@@ -57,7 +57,8 @@ public record PayloadView(
                                 ? "No service uses " + payload.name() + "."
                                 : (users.count() <= 3 ? users.text() : users.count() + " services")
                                         + (users.count() == 1 ? " uses " : " use ") + payload.name() + ".",
-                        word.equals("secret") ? "What is in it is never shown." : "",
+                        (lagging(state, earlier) + (word.equals("secret") ? "What is in it is never shown." : ""))
+                                .strip(),
                         payload.name()),
                 word,
                 payload.name(),
@@ -76,6 +77,15 @@ public record PayloadView(
                                 UsedBy.of(state, version.key())))
                         .toList(),
                 facts(payload, text));
+    }
+
+    /** A rollback returns a service to an earlier version, while the page shows the newest. */
+    private static String lagging(ClusterState state, List<Payload> earlier) {
+        UsedBy users = UsedBy.of(earlier.stream()
+                .flatMap(version -> state.servicesUsing(version.key()).values().stream())
+                .map(UsedBy::name)
+                .toList());
+        return users.isNone() ? "" : "An earlier version is used by " + users.text() + ". ";
     }
 
     /** Empty if the data contains control characters, and so is not text. */

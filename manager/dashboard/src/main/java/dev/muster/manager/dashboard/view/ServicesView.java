@@ -183,17 +183,13 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
                     .orElseGet(() -> new Summary(Mark.OK, "All services are healthy.", "", "services"));
         }
         boolean lost = troubled.stream().anyMatch(one -> one.mark() == Mark.BAD);
-        String names =
-                Words.list(troubled.stream().limit(3).map(ServiceHealth::name).toList());
+        String names = Words.few(troubled.stream().map(ServiceHealth::name).toList());
         return new Summary(
                 lost ? Mark.BAD : Mark.WARN,
                 troubled.size() == 1
                         ? names + " needs attention."
                         : troubled.size() + " of " + all.size() + " services need attention.",
-                troubled.size() == 1
-                        ? troubled.getFirst().reason()
-                        : names + (troubled.size() > 3 ? " and " + (troubled.size() - 3) + " more" : "")
-                                + " are not healthy.",
+                troubled.size() == 1 ? troubled.getFirst().reason() : names + " are not healthy.",
                 Words.count(troubled.size(), "service needs attention", "services need attention"));
     }
 }

@@ -59,6 +59,13 @@ final class Words {
         return time.toSeconds() % 60 == 0 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
+    /** The first three, and the number of the others: {@code a, b, c and 2 more}. */
+    static String few(List<String> parts) {
+        return parts.size() <= 3
+                ? list(parts)
+                : String.join(", ", parts.subList(0, 3)) + " and " + (parts.size() - 3) + " more";
+    }
+
     /** With a capital first letter. */
     static String capitalized(String text) {
         return text.isEmpty() ? text : LetterCase.upper(text.substring(0, 1)) + text.substring(1);
