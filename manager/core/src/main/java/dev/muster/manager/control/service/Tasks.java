@@ -86,7 +86,18 @@ public final class Tasks {
 
     /** Marks the task. The move loop then replaces it as it would on a drained node. */
     public ReplaceTaskResponse replace(ReplaceTaskRequest request) {
-        var old = transactions.commit("ReplaceTask", (state, changes) -> {
+        var old = requestReplacement(request);
+        transactions.await(state -> successor(state, old).isPresent(), NEW_TASK_WAIT);
+        var state = transactions.afterwards();
+        return ReplaceTaskResponse.newBuilder()
+                .setName(SlotNames.of(state, old))
+                .setNewTaskId(successor(state, old).orElse(""))
+                .build();
+    }
+
+    /** As {@link #replace}, but does not wait for the new task. Returns the old one. */
+    public Task requestReplacement(ReplaceTaskRequest request) {
+        return transactions.commit("ReplaceTask", (state, changes) -> {
             var task = SlotNames.current(state, request.getId()).orElseGet(() -> Lookup.task(state, request.getId()));
             ReplaceRule.refusal(state, task).ifPresent(why -> {
                 throw ControlFailure.precondition("task " + SlotNames.of(state, task) + " " + why);
@@ -94,12 +105,6 @@ public final class Tasks {
             changes.update(task.toBuilder().setReplaceRequested(true).build());
             return task;
         });
-        transactions.await(state -> successor(state, old).isPresent(), NEW_TASK_WAIT);
-        var state = transactions.afterwards();
-        return ReplaceTaskResponse.newBuilder()
-                .setName(SlotNames.of(state, old))
-                .setNewTaskId(successor(state, old).orElse(""))
-                .build();
     }
 
     private static Optional<String> successor(ClusterState state, Task old) {

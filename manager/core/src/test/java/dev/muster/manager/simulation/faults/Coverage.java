@@ -3,6 +3,7 @@ package dev.muster.manager.simulation.faults;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.UpdateStatus;
 import dev.muster.manager.simulation.faults.RaftMessage.Entry;
@@ -44,6 +45,8 @@ final class Coverage implements History.Observer {
         JOB_TASK_DONE,
         /** A user stopped a service. */
         STOP,
+        /** A user asked to replace a task. */
+        REPLACEMENT,
         /** An update came to its end. */
         UPDATE,
         /** An update stopped after failures, or was taken back. */
@@ -87,6 +90,7 @@ final class Coverage implements History.Observer {
             }
         }
         for (var id : step.touched().ids(Kind.KIND_TASK)) {
+            step.state().task(id).filter(Task::getReplaceRequested).ifPresent(_ -> count(Seen.REPLACEMENT));
             step.state().task(id).ifPresent(task -> {
                 if (task.getStatus().getState() == TaskState.TASK_ORPHANED) {
                     count(Seen.ORPHAN);

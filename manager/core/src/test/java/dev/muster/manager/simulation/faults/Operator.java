@@ -265,7 +265,9 @@ final class Operator {
                 history.current().tasksByService(find(control, service).getId()));
         if (!tasks.isEmpty()) {
             var task = tasks.get(random.nextInt(tasks.size())).getId();
-            control.tasks().replace(ReplaceTaskRequest.newBuilder().setId(task).build());
+            control.tasks()
+                    .requestReplacement(
+                            ReplaceTaskRequest.newBuilder().setId(task).build());
             events.add(name + " has replaced " + task);
         }
     }

@@ -18,16 +18,16 @@ class PlantedBugsTest {
 
     /** Tried first, which only saves time: a change to the loops may make another seed show the bug. */
     private static final Map<PlantedBug, Integer> LIKELY_SEEDS = Map.of(
-            PlantedBug.SMALL_MAJORITY,
-            9,
-            PlantedBug.SAME_PORT,
-            3,
+            PlantedBug.NO_WAIT,
+            2,
+            PlantedBug.STALE_READS,
+            17,
             PlantedBug.EXTRA_JOB_TASK,
-            3,
+            4,
             PlantedBug.ENDLESS_CPUS,
-            9,
+            27,
             PlantedBug.ENDLESS_RESOURCES,
-            3);
+            23);
 
     @ParameterizedTest
     @EnumSource
