@@ -7,12 +7,15 @@ import dev.muster.worker.image.RegistryHosts;
 import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 
 /** A private containerd for tests, below /tmp, with its own cgroup; everything is gone when it is closed. */
@@ -106,7 +109,11 @@ public final class RealContainerd implements AutoCloseable {
                 config.daemonCgroup().orElseThrow(),
                 config.cgroupParent().orElseThrow())) {
             for (Path each : CgroupFiles.directories(cgroup)) {
-                Files.deleteIfExists(each);
+                // A cgroup is busy until the last thread of a process that has ended is gone.
+                Awaitility.await("the removal of " + each)
+                        .pollDelay(Duration.ZERO)
+                        .ignoreException(FileSystemException.class)
+                        .untilAsserted(() -> Files.deleteIfExists(each));
             }
         }
     }
