@@ -180,7 +180,8 @@ test("services are found by their state, and several are restarted at once", asy
 });
 
 test("twenty shells run at once while pages load, and end with their windows", async () => {
-  await open("/services/web");
+  // Not web: its update is still replacing tasks.
+  await open("/services/book");
   const [shell] = await Promise.all([
     context.waitForEvent("page"),
     page.getByRole("link", { name: "Shell" }).first().click(),
@@ -188,7 +189,7 @@ test("twenty shells run at once while pages load, and end with their windows", a
   await shell.locator(".xterm-rows").getByText("#").first().waitFor();
   await shell.keyboard.type("echo $((6 * 7))\n");
   await shell.locator(".xterm-rows").getByText("42", { exact: true }).waitFor();
-  assert.match(await shell.title(), /^web\.\d on node-\d · \w{12} · Shell$/);
+  assert.match(await shell.title(), /^book\.\d on node-\d · \w{12} · Shell$/);
 
   // Eighteen more without a window, which costs much more than its socket, and the twentieth in a window again.
   await shell.evaluate(async () => {
