@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.FieldChange;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
 import dev.muster.manager.usage.ClusterUsage.TaskPoint;
@@ -63,6 +64,16 @@ class ServiceViewTest {
         assertThat(web.timeline().events())
                 .extracting(Timeline.Event::text)
                 .contains("slot 1 runs 2", "Revision 2", "slot 1 stopped", "Revision 1");
+    }
+
+    @Test
+    void aDifferenceWithoutAValueSaysWhetherItIsAddedOrRemoved() {
+        var network = FieldChange.newBuilder().setField("networks.back").build();
+
+        assertThat(PlanView.field(network.toBuilder().setAfter("").build()).after())
+                .isEqualTo("added");
+        assertThat(PlanView.field(network.toBuilder().setBefore("").build()).after())
+                .isEqualTo("removed");
     }
 
     @Test
