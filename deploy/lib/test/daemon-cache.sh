@@ -5,8 +5,8 @@
 
 daemon_cache=$results/musterd.aot
 
-# The heap must have room for the cache's objects. Short-lived daemons gain from compiling early.
-cached_daemon="-Xms64m -XX:CompileThresholdScaling=1 -XX:ArchiveRelocationMode=0 -XX:AOTMode=on -XX:AOTCache=$daemon_cache"
+# The heap must have room for the cache's objects. These daemons end before the optimizing compiler would pay off.
+cached_daemon="-Xms64m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:AOTMode=on -XX:AOTCache=$daemon_cache"
 
 # Records which classes one daemon loads while it does the usual things.
 record_daemon() {
