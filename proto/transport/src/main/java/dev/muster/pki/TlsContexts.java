@@ -2,12 +2,10 @@ package dev.muster.pki;
 
 import dev.muster.api.NodeRole;
 import io.grpc.netty.GrpcSslContexts;
-import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.time.InstantSource;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -108,9 +106,7 @@ public final class TlsContexts {
 
     private static SslContext build(SslContextBuilder builder) {
         try {
-            return builder.ciphers(
-                            CipherOrder.fastestFirst(Http2SecurityUtil.CIPHERS), SupportedCipherSuiteFilter.INSTANCE)
-                    .build();
+            return builder.build();
         } catch (SSLException e) {
             throw new PkiFailure("could not set up TLS", e);
         }

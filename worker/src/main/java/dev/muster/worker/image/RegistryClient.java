@@ -3,7 +3,6 @@ package dev.muster.worker.image;
 import dev.muster.api.ImageReference;
 import dev.muster.api.RegistryNames;
 import dev.muster.dial.HttpDialer;
-import dev.muster.pki.CipherOrder;
 import dev.muster.worker.image.RegistryEndpoint.TlsSettings;
 import java.net.ProxySelector;
 import java.time.Duration;
@@ -93,8 +92,7 @@ public final class RegistryClient implements AutoCloseable {
         }
         // HTTP/1.1 gives each blob its own connection, so a stalled blob does not stall the others.
         var tls = RegistryTls.context(connecting.tls());
-        var ciphers =
-                CipherOrder.fastestFirst(List.of(tls.getDefaultSSLParameters().getCipherSuites()));
+        var ciphers = List.of(tls.getDefaultSSLParameters().getCipherSuites());
         // Without the variables, the JVM's own settings count.
         ProxySelector selector = proxies.isPresent() ? proxies.get() : ProxySelector.getDefault();
         HttpDialer client = new HttpDialer(tls, ciphers, connecting.timeout(), selector);
