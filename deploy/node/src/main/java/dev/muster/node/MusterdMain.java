@@ -9,7 +9,6 @@ import dev.muster.node.host.BuildFacts;
 import dev.muster.node.host.CarrierWatch;
 import dev.muster.node.host.DaemonFile;
 import dev.muster.node.host.DaemonOptions;
-import dev.muster.node.host.HeapKeeper;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;
@@ -105,7 +104,6 @@ public final class MusterdMain {
         remote.start();
         metrics.start();
         dashboard.start();
-        HeapKeeper.start();
         part.resume();
     }
 
