@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param byState tasks by desired and observed state
  * @param byNetwork tasks not ended that have an address in a network
  * @param byRevision how many tasks name a revision
+ * @param running how many tasks of a service run and are not told to stop
  * @param waiting tasks that wait for the scheduler and are still wanted, by revision
  * @param failing wanted tasks in whose slot others failed lately, by revision
  * @param loads the total load of the tasks assigned to each node
@@ -30,6 +31,7 @@ record TaskIndex(
         Index<StatePair, Task> byState,
         Index<String, Task> byNetwork,
         PersistentMap<String, Integer> byRevision,
+        PersistentMap<String, Integer> running,
         Index<String, Task> waiting,
         Index<String, Task> failing,
         PersistentMap<String, NodeLoad> loads) {
@@ -38,6 +40,7 @@ record TaskIndex(
             Index.ofTexts(),
             Index.rankedBy(StatePair::rank),
             Index.ofTexts(),
+            PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             Index.ofTexts(),
             Index.ofTexts(),
@@ -82,6 +85,7 @@ record TaskIndex(
                 byState.with(id, state(before), state(after), after),
                 byNetwork.withAll(id, liveNetworks(before), liveNetworks(after), after),
                 count(before, after),
+                countRunning(before, after),
                 waiting.with(id, awaitedRevision(before), awaitedRevision(after), after),
                 failing.with(id, failingRevision(before), failingRevision(after), after),
                 weigh(before, after, revisions));
@@ -138,6 +142,19 @@ record TaskIndex(
         var revisionId = Ids.revision(after == null ? Objects.requireNonNull(before) : after);
         int count = byRevision.getOrDefault(revisionId, 0) + (after == null ? -1 : 1);
         return count == 0 ? byRevision.minus(revisionId) : byRevision.plus(revisionId, count);
+    }
+
+    private PersistentMap<String, Integer> countRunning(@Nullable Task before, @Nullable Task after) {
+        if (runs(before) == runs(after)) {
+            return running;
+        }
+        var serviceId = (after == null ? Objects.requireNonNull(before) : after).getServiceId();
+        int count = running.getOrDefault(serviceId, 0) + (runs(after) ? 1 : -1);
+        return count == 0 ? running.minus(serviceId) : running.plus(serviceId, count);
+    }
+
+    private static boolean runs(@Nullable Task task) {
+        return task != null && task.getStatus().getState() == TaskState.TASK_RUNNING && TaskStates.active(task);
     }
 
     private PersistentMap<String, NodeLoad> weigh(

@@ -5,6 +5,7 @@ import dev.muster.api.TaskState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** Finds the tasks of one {@link ClusterState} by their states and revisions, as loops do to find their work. Immutable. */
@@ -45,6 +46,16 @@ public final class TaskQueries {
     /** How many tasks name the revision. */
     public int tasksOfRevision(String revisionId) {
         return index.byRevision().getOrDefault(revisionId, 0);
+    }
+
+    /** How many tasks of the service run and are not told to stop. */
+    public int runningTasks(String serviceId) {
+        return index.running().getOrDefault(serviceId, 0);
+    }
+
+    /** The ids of the services that have tasks, removed services too. */
+    public Set<String> servicesWithTasks() {
+        return index.bySlot().keySet();
     }
 
     /** Tasks that wait for a node and are still wanted: by revision id, then by id. */

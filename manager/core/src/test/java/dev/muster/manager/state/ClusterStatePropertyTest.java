@@ -169,6 +169,11 @@ class ClusterStatePropertyTest {
                             .filter(task -> task.getServiceId().equals(service.getId()))
                             .toList());
             assertThat(state.revisions(service.getId()).keySet()).containsExactly(Ids.revision(service.getId(), 1));
+            assertThat(state.taskQueries().runningTasks(service.getId()))
+                    .isEqualTo(state.tasksByService(service.getId()).stream()
+                            .filter(task ->
+                                    TaskStates.active(task) && task.getStatus().getState() == TaskState.TASK_RUNNING)
+                            .count());
             assertThat(state.taskQueries().tasksOfRevision(Ids.revision(service.getId(), 1)))
                     .isEqualTo(state.tasksByService(service.getId()).size());
             var named = service.getPendingDelete()

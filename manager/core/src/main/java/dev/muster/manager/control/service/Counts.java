@@ -14,6 +14,12 @@ public final class Counts {
     /** Tasks that are told to stop are not counted as running, though they may still run. */
     public static ServiceCounts of(ClusterState state, Service service) {
         var spec = service.getSpec();
+        if (Replicas.isReplicated(spec)) {
+            return ServiceCounts.newBuilder()
+                    .setRunning(state.taskQueries().runningTasks(service.getId()))
+                    .setDesired(service.hasStopped() ? 0 : Replicas.of(spec))
+                    .build();
+        }
         var isJob = spec.hasReplicatedJob() || spec.hasGlobalJob();
         var running = 0;
         var wanted = 0;
@@ -36,11 +42,7 @@ public final class Counts {
             }
             wanted += slotIsWanted ? 1 : 0;
         }
-        var desired = switch (spec.getModeCase()) {
-            case REPLICATED, MODE_NOT_SET -> Replicas.of(spec);
-            case REPLICATED_JOB -> Replicas.maxConcurrent(spec.getReplicatedJob());
-            case GLOBAL, GLOBAL_JOB -> (long) wanted;
-        };
+        long desired = spec.hasReplicatedJob() ? Replicas.maxConcurrent(spec.getReplicatedJob()) : wanted;
         return ServiceCounts.newBuilder()
                 .setRunning(running)
                 .setDesired(service.hasStopped() ? 0 : desired)
