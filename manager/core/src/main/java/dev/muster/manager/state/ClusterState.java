@@ -356,6 +356,11 @@ public final class ClusterState {
                 indexes.with(key, before, after, table(Kind.KIND_REVISION)));
     }
 
+    /** The ids of the objects of a kind that were written on the way from one of the two states to the other. */
+    List<String> differingIds(ClusterState other, Kind kind) {
+        return table(kind).differingKeys(other.table(kind));
+    }
+
     ClusterState withVersion(long newVersion) {
         return new ClusterState(newVersion, heapBytes, tables, indexes);
     }

@@ -98,7 +98,12 @@ public final class ClusterStates {
      *
      * @param touched the objects that may differ between the two states
      */
-    public record Update(ClusterState before, ClusterState after, Touched touched) {}
+    public record Update(ClusterState before, ClusterState after, Touched touched) {
+        /** The same update, with the touched objects named even if they are very many. */
+        public Update listed() {
+            return touched.everything() ? new Update(before, after, Touched.between(before, after)) : this;
+        }
+    }
 
     /** The changes that one reader has not seen yet. One thread takes from it. */
     public final class Subscription implements AutoCloseable {

@@ -3,9 +3,11 @@ package dev.muster.manager.state;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -68,6 +70,14 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
     /** The map without the key. */
     public PersistentMap<K, V> minus(K key) {
         return with(root.minus(key, ranking.applyAsLong(key)));
+    }
+
+    /** The keys whose values are not the same object in the other map. If one map was made from the other, the cost is that of the changes. */
+    @SuppressWarnings("unchecked") // only plus() puts keys into nodes
+    List<K> differingKeys(PersistentMap<K, V> other) {
+        var keys = new ArrayList<K>();
+        MapDifference.keys(root, other.root, key -> keys.add((K) key));
+        return keys;
     }
 
     private PersistentMap<K, V> with(MapNode node) {

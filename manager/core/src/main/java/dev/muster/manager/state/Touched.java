@@ -49,6 +49,19 @@ public final class Touched {
         this.parts = parts;
     }
 
+    /** The objects that differ between two states, however many they are. */
+    public static Touched between(ClusterState before, ClusterState after) {
+        var collector = new Collector();
+        for (var kind : Kind.values()) {
+            for (var id : before.differingIds(after, kind)) {
+                var key = new ObjectKey(kind, id);
+                collector.add(
+                        key, before.object(key).orElse(null), after.object(key).orElse(null));
+            }
+        }
+        return collector.all();
+    }
+
     /** Everything may differ: look at all of the state. The sets are empty then. */
     public boolean everything() {
         return everything;
@@ -186,7 +199,11 @@ public final class Touched {
 
         /** The result. Call it once, and add nothing afterwards. */
         Touched touched() {
-            return keys.size() > MAX_KEYS ? EVERYTHING : new Touched(false, keys, services, nodes, roomierNodes, parts);
+            return keys.size() > MAX_KEYS ? EVERYTHING : all();
+        }
+
+        private Touched all() {
+            return new Touched(false, keys, services, nodes, roomierNodes, parts);
         }
 
         private void note(@Nullable Message object) {

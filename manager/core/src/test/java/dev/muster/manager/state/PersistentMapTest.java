@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -40,11 +42,21 @@ class PersistentMapTest {
         return text.toString();
     }
 
+    /** No two steps write the same value. */
+    private static <K extends Comparable<K>> void requireDifference(
+            PersistentMap<K, Integer> one, PersistentMap<K, Integer> other) {
+        var keys = new TreeSet<>(one.keySet());
+        keys.addAll(other.keySet());
+        keys.removeIf(key -> Objects.equals(one.get(key), other.get(key)));
+        assertThat(one.differingKeys(other)).isEqualTo(List.copyOf(keys)).isEqualTo(other.differingKeys(one));
+    }
+
     /** Grows, then shrinks until nothing is left. */
     private static <K extends Comparable<K>> void compare(
             PersistentMap<K, Integer> empty, RandomGenerator random, Function<RandomGenerator, K> keys) {
         var expected = new TreeMap<K, Integer>();
         var map = empty;
+        var earlier = new ArrayList<>(List.of(empty));
         for (int step = 0; step < STEPS; step++) {
             var key = keys.apply(random);
             boolean adds = random.nextInt(10) < (step < STEPS / 2 ? 8 : 2);
@@ -58,6 +70,9 @@ class PersistentMapTest {
             if (step % 500 == 0) {
                 requireSame(map, expected);
                 requireSameParts(map, expected, keys.apply(random), keys.apply(random));
+                requireDifference(map, earlier.get(random.nextInt(earlier.size())));
+                requireDifference(map, map.minus(key).plus(keys.apply(random), -1));
+                earlier.add(map);
             }
         }
         for (var key : List.copyOf(expected.keySet())) {
