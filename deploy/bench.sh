@@ -6,6 +6,8 @@
 #       the time from a request to running containers, compared with containerd's own create and start; --against runs
 #       the same work on another Docker API endpoint. Then musterd's resident memory and the command line's wall time.
 #       The hosts use the Debian package with its own Java runtime; the package is built if it is missing or old
+#   bench.sh pull [--rounds N] [--dir DIR]
+#       the time to pull and unpack an image of 400 MB over TLS, in turns with ctr on the same containerd; then over a limited link
 #   bench.sh raft [--kills N] [--stops N] [--state MIB] [--dir DIR]
 #       durable changes per second, compared with this disk's own fsync; how long a cluster of three managers has no
 #       leader after the leader is killed (50 times); how long a client waits for a change when the leader is restarted
@@ -134,6 +136,7 @@ while [ $# -gt 0 ]; do
 done
 case $name in
 start | net | soak) shape=(--managers 1 --workers 2) ;;
+pull) shape=(--managers 1 --workers 0 --no-images) ;;
 metrics) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
 raft) shape=(--managers 3 --workers 0) ;;
@@ -154,7 +157,7 @@ dashboard)
     manager_tests dev.muster.manager.dashboard.DashboardMain
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, raft, scale, api, exec, logs, metrics, dashboard, net, zero-loss, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, api, exec, logs, metrics, dashboard, net, zero-loss, soak" ;;
 esac
 need_root
 prepare
