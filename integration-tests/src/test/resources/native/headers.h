@@ -36,5 +36,4 @@
 #include <linux/veth.h>
 
 #include <nftables/libnftables.h>
-#include <openssl/evp.h>
 #include <seccomp.h>

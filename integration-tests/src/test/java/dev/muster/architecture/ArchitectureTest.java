@@ -303,8 +303,6 @@ class ArchitectureTest {
                         "dev.muster.worker.runtime.seccomp..")
                 .and()
                 .doNotHaveFullyQualifiedName("dev.muster.worker.runtime.containerd.NamedPipe")
-                .and()
-                .haveNameNotMatching("dev\\.muster\\.manager\\.raft\\.NativeGcm(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("java.lang.foreign..")

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NativeInterfaceTest {
     /** The code that {@link ArchitectureTest} allows to make native calls, and the BPF programs. */
     private static final Pattern NATIVE = Pattern.compile(
-            ".*\\.(net\\.link|net\\.shortcut|worker\\.mount|runtime\\.seccomp)\\..*|.*\\.(Nftables|NamedPipe|NativeGcm)");
+            ".*\\.(net\\.link|net\\.shortcut|worker\\.mount|runtime\\.seccomp)\\..*|.*\\.(Nftables|NamedPipe)");
 
     private static final Properties NAMES = new Properties();
     private static final List<Constant> CONSTANTS = new ArrayList<>();
@@ -152,10 +152,6 @@ class NativeInterfaceTest {
         var command = new ArrayList<>(
                 List.of(target.triplet + "-gcc", "-S", "-w", "-fsigned-char", "-o", "/dev/null", file.toString()));
         command.addAll(List.of("-isystem", "/usr/" + target.triplet + "/include"));
-        for (Target each : Target.values()) {
-            // Only this machine's configuration of OpenSSL is installed.
-            command.addAll(List.of("-idirafter", "/usr/include/" + each.triplet));
-        }
         command.addAll(List.of(options));
         Path errors = directory.resolve("errors");
         var compiler =

@@ -6,7 +6,6 @@ import dev.muster.api.Sealed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -138,13 +137,6 @@ final class Sealer {
                 .put((byte) 0)
                 .put(place)
                 .array();
-        var libcrypto = bytes.length >= NativeGcm.MIN_BYTES ? NativeGcm.find() : Optional.<NativeGcm>empty();
-        if (libcrypto.isPresent()) {
-            var counted = Arrays.copyOfRange(nonce, SALT_BYTES, SALT_BYTES + NONCE_BYTES);
-            return mode == Cipher.ENCRYPT_MODE
-                    ? libcrypto.get().seal(secret.getEncoded(), counted, associatedData, bytes)
-                    : libcrypto.get().open(secret.getEncoded(), counted, associatedData, bytes);
-        }
         var cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, secret, new GCMParameterSpec(TAG_BITS, nonce, SALT_BYTES, NONCE_BYTES));
         cipher.updateAAD(associatedData);

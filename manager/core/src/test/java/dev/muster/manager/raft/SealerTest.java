@@ -2,20 +2,13 @@ package dev.muster.manager.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Sealed;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.Random;
-import javax.crypto.AEADBadTagException;
-import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
 class SealerTest {
@@ -62,35 +55,6 @@ class SealerTest {
             bytes[i] ^= 1;
             refuses(sealed.toBuilder().setNonce(ByteString.copyFrom(bytes)).build(), PLACE);
         }
-        refuses(sealed, new byte[] {1, 2, 4});
-    }
-
-    @Test
-    void largeDataIsSealedAsByJavasCipher() throws GeneralSecurityException {
-        var library = NativeGcm.find();
-        assumeTrue(library.isPresent(), "needs libcrypto.so.3");
-        var secret = random.generateSeed(32);
-        var nonce = random.generateSeed(12);
-        for (int length : new int[] {0, 1, NativeGcm.MIN_BYTES, 1_000_003}) {
-            var plain = new byte[length];
-            new Random(length).nextBytes(plain);
-            var cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(secret, "AES"), new GCMParameterSpec(128, nonce));
-            cipher.updateAAD(PLACE);
-            var expected = cipher.doFinal(plain);
-            assertThat(library.get().seal(secret, nonce, PLACE, plain)).isEqualTo(expected);
-            assertThat(library.get().open(secret, nonce, PLACE, expected)).isEqualTo(plain);
-            expected[length / 2] ^= 1;
-            assertThatThrownBy(() -> library.get().open(secret, nonce, PLACE, expected))
-                    .isInstanceOf(AEADBadTagException.class);
-        }
-    }
-
-    @Test
-    void largeDataOpensOnlyWithItsOwnContext() {
-        var plain = new byte[3 * NativeGcm.MIN_BYTES];
-        var sealed = sealer.seal(plain, PLACE);
-        assertThat(sealer(key).open(sealed, PLACE)).isEqualTo(plain);
         refuses(sealed, new byte[] {1, 2, 4});
     }
 
