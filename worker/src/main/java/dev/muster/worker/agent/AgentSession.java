@@ -34,9 +34,6 @@ import java.util.concurrent.atomic.AtomicReference;
 final class AgentSession {
     private static final Logger LOG = System.getLogger(AgentSession.class.getName());
 
-    /** Swarm's timeout for registration. */
-    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
-
     /** A manager commits before it answers. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -116,9 +113,9 @@ final class AgentSession {
 
     private SessionMessage register(MessageStream<SessionRequest, SessionMessage> stream) throws InterruptedException {
         try {
-            return stream.poll(REGISTRATION_TIMEOUT)
+            return stream.poll(ManagerSearch.REGISTRATION_TIMEOUT)
                     .orElseThrow(() -> new LinkFailure("manager " + link.address() + " does not answer within "
-                            + REGISTRATION_TIMEOUT.toSeconds() + " s"));
+                            + ManagerSearch.REGISTRATION_TIMEOUT.toSeconds() + " s"));
         } catch (LinkFailure e) {
             throw e.whileRegistering();
         }

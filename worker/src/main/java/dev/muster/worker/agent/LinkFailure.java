@@ -30,7 +30,8 @@ public final class LinkFailure extends RuntimeException {
         this.registering = false;
     }
 
-    static LinkFailure of(String manager, Throwable thrown) {
+    /** The failure of a call to the manager at this address. */
+    public static LinkFailure of(String manager, Throwable thrown) {
         var status = Status.fromThrowable(thrown);
         var trailers = Status.trailersFromThrowable(thrown);
         var leader = Optional.ofNullable(trailers).map(found -> found.get(LEADER));

@@ -58,10 +58,10 @@ final class ManagerConnection implements AgentSession.Owner {
     private final ClusterListener listener;
     private final ManagerDirectory directory;
     private final Backoff backoff;
+    private final ManagerSearch search;
     private final CountDownLatch never = new CountDownLatch(1);
     private String address = "";
     private String lastReason = "";
-    private long registeredNanos;
 
     ManagerConnection(Parts parts, ManagerLinks links, AgentConfig config, ClusterListener listener) {
         this.parts = parts;
@@ -70,6 +70,7 @@ final class ManagerConnection implements AgentSession.Owner {
         this.listener = listener;
         this.backoff = new Backoff(parts.random());
         this.directory = new ManagerDirectory(config.managers());
+        this.search = new ManagerSearch(directory, backoff, parts.nanoClock());
         directory.learn(addresses(parts.memory().session().getManagersList()));
     }
 
@@ -91,7 +92,7 @@ final class ManagerConnection implements AgentSession.Owner {
     /** Tries to run one session; returns how long to wait before the next attempt. */
     private Duration attempt() throws InterruptedException {
         try {
-            address = directory.next();
+            address = search.next();
             var session = new AgentSession(links.open(address), this, parts);
             session.run(SessionRequest.newBuilder()
                     .setDescription(parts.description().get())
@@ -100,25 +101,17 @@ final class ManagerConnection implements AgentSession.Owner {
                     .build());
             return Duration.ZERO;
         } catch (LinkFailure e) {
-            boolean lost = parts.memory().connected();
-            if (lasted()) {
-                backoff.reset();
-            }
             setConnected(false, String.valueOf(e.getMessage()));
-            if (e.leader().isPresent() && directory.follow(e.leader().get())) {
-                return backoff.beforeFollowing();
-            }
             if (e.removed()) {
                 endTasks();
             }
             if (e.refused()) {
                 listener.refused(String.valueOf(e.getMessage()));
-                backoff.slowDown();
             }
-            logFailure(e);
-            var pause = e.electing() ? backoff.pause(Backoff.ELECTION) : backoff.pause();
-            // When sessions keep failing, the pause between them grows.
-            return lost && pause.compareTo(Backoff.AFTER_LOSS) < 0 ? backoff.afterLoss() : pause;
+            if (e.leader().isEmpty()) {
+                logFailure(e);
+            }
+            return search.failed(e);
         } catch (JournalFailure e) {
             if (Thread.interrupted()) {
                 // The thread was interrupted while it had a file open.
@@ -127,13 +120,13 @@ final class ManagerConnection implements AgentSession.Owner {
             // For example a full disk. A failure to store state must not stop the reconnection attempts.
             setConnected(false, String.valueOf(e.getMessage()));
             LOG.log(Level.WARNING, "no session: {0}", e.getMessage());
-            return backoff.pause();
+            return search.failedHere();
         } catch (RuntimeException e) {
             // If this thread ended, the node would stay down for good while its daemon seems well.
             setConnected(false, e.toString());
             LOG.log(Level.ERROR, "the session with the managers has failed, and begins again", e);
             backoff.slowDown();
-            return backoff.pause();
+            return search.failedHere();
         }
     }
 
@@ -176,12 +169,6 @@ final class ManagerConnection implements AgentSession.Owner {
         });
     }
 
-    /** Whether the session lasted long enough. Sessions that keep failing quickly must be retried with backoff. */
-    private boolean lasted() {
-        return parts.memory().connected()
-                && parts.nanoClock().getAsLong() - registeredNanos > Backoff.MAX_DURATION.toNanos();
-    }
-
     private void logFailure(LinkFailure failure) {
         var reason = String.valueOf(failure.getMessage());
         if (!reason.equals(lastReason)) {
@@ -200,8 +187,7 @@ final class ManagerConnection implements AgentSession.Owner {
     @Override
     public void registered(String id, SessionMessage message) {
         parts.memory().sessionId(id);
-        directory.connected();
-        registeredNanos = parts.nanoClock().getAsLong();
+        search.registered();
         lastReason = "";
         changed(message);
         setConnected(true, address);
