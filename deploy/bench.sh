@@ -19,6 +19,11 @@
 #       a leader's processor time for one event in a large cluster (5,000 nodes, 100,000 tasks), and its ratio to the
 #       time in a cluster of a tenth of the size: about 1, unless the cost grows with the cluster. All in one process,
 #       without a network, containers or root
+#   bench.sh fleet [--nodes N] [--tasks N] [--ingress N] [--dir DIR]
+#       three real managers from the package, with simulated agents that run no containers (500 nodes, 100,000 tasks):
+#       joins, tasks per second, the leader's processor time, memory and pauses, and the latency of API and dashboard.
+#       Then the leader is killed, and then a tenth of the nodes. With --ingress, only N nodes serve published ports.
+#       A cluster in DIR needs MUSTERD_JAVA_OPTS='-Xlog:safepoint -XX:+PrintClassHistogram', and is of no use afterwards
 #   bench.sh api [--against SOCKET] [--services N] [--tasks N] [--dir DIR]
 #       the latency of the Docker API in a cluster with many objects (2,000 services with 20,000 tasks, which no node
 #       runs): lists, events for 100 clients, and 'muster service ls' compared with 'docker service ls'. With --against
@@ -108,7 +113,7 @@ prepare() {
 
 clean_up() {
     "$deploy/cluster.sh" down --dir "$dir"
-    if [ "$name" = start ]; then rm -rf "$MUSTER_PACKAGE"; fi
+    case $name in start | fleet) rm -rf "$MUSTER_PACKAGE" ;; esac
 }
 
 # number OPTION VALUE: checks that the value is a number of up to seven digits.
@@ -117,7 +122,7 @@ number() { case $2 in '' | *[!0-9]* | ????????*) die "$1 needs a number, not '$2
 [ $# -gt 0 ] || usage
 name=$1
 shift
-against=() rounds=5 kills=50 stops=10 state=500 nodes=5000 tasks='' services=2000 dir='' build=yes
+against=() rounds=5 kills=50 stops=10 state=500 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
 while [ $# -gt 0 ]; do
     case $1 in
     --against) against+=("${2:?--against needs SOCKET[=IMAGE]}"); shift ;;
@@ -127,6 +132,7 @@ while [ $# -gt 0 ]; do
     --state) state=${2:?--state needs a number of MiB}; shift ;;
     --nodes) number --nodes "${2:-}"; nodes=$2; shift ;;
     --tasks) number --tasks "${2:-}"; tasks=$2; shift ;;
+    --ingress) number --ingress "${2:-}"; ingress=$2; shift ;;
     --services) number --services "${2:-}"; services=$2; shift ;;
     --dir) dir=${2:?--dir needs a directory}; shift ;;
     --no-build) build=no ;;
@@ -145,8 +151,13 @@ api)
     shape=(--managers 1 --workers 0 --no-images)
     tasks=${tasks:-20000}
     ;;
+fleet)
+    shape=(--managers 3 --workers 0 --no-images)
+    nodes=${nodes:-500} tasks=${tasks:-100000}
+    export MUSTER_HEAP=${MUSTER_HEAP:-8g} MUSTERD_JAVA_OPTS="$fleet_java_options ${MUSTERD_JAVA_OPTS:-}"
+    ;;
 scale)
-    tasks=${tasks:-100000}
+    nodes=${nodes:-5000} tasks=${tasks:-100000}
     prepare
     bench_scale
     exit
@@ -157,12 +168,12 @@ dashboard)
     manager_tests dev.muster.manager.dashboard.DashboardMain
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, api, exec, logs, metrics, dashboard, net, zero-loss, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, exec, logs, metrics, dashboard, net, zero-loss, soak" ;;
 esac
 need_root
 prepare
 if [ -z "$dir" ]; then
-    if [ "$name" = start ]; then take_package; fi
+    case $name in start | fleet) take_package ;; esac
     dir=$(mktemp -d /tmp/mub.XXXX)
     trap clean_up EXIT
     "$deploy/cluster.sh" up --dir "$dir" "${shape[@]}"

@@ -22,10 +22,7 @@ bench_net() {
     step "from a change to the last node's table"
     table_changes | percentiles net.change ms "100 new published ports, from the request until all 3 nodes refuse them by their tables"
     step "the same with 100 simulated nodes"
-    on outside env TOKEN="$(on 1 muster swarm join-token -q worker)" "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED \
-        --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-        -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" \
-        dev.muster.bench.SimulatedNodesMain 100 "$dir/node-1/docker.sock" "$(address 1):2377" |
+    simulated_nodes NewPortsMain 100 "$dir/node-1/muster.sock" "$(address 1):2377" |
         percentiles net.change.simulated ms "100 new published ports, from the request until the last of 100 nodes has received each"
 }
 

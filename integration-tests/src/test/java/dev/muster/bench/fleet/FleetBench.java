@@ -1,0 +1,312 @@
+package dev.muster.bench.fleet;
+
+import dev.muster.api.Availability;
+import dev.muster.api.ControlCalls;
+import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.ListNodesRequest;
+import dev.muster.api.Node;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.UpdateNodeRequest;
+import dev.muster.cluster.UnixHttp;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The steps of {@code bench.sh fleet}, in their order. Each prints its figures, and fails after a time limit. */
+final class FleetBench {
+    private static final int CREATES_AT_ONCE = 8;
+    private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final Duration SETTLING = Duration.ofMinutes(2);
+
+    private static final double MIB = 1 << 20;
+
+    private final Fleet fleet;
+    private final List<RealManager> managers;
+    private final int nodes;
+    private final int tasks;
+    private final Duration limit;
+    private final PrintStream out;
+    private RealManager leader;
+    private long expectedTerm;
+
+    FleetBench(Fleet fleet, List<RealManager> managers, int nodes, int tasks, PrintStream out) {
+        this.fleet = fleet;
+        this.managers = managers;
+        this.nodes = nodes;
+        this.tasks = tasks;
+        this.limit = Duration.ofSeconds(300 + nodes / 10 + tasks / 1000);
+        this.out = out;
+        this.leader = managers.getFirst();
+    }
+
+    /** @param ingress the number of nodes that serve published ports */
+    void run(int ingress, String token, String dashboardLink) throws Exception {
+        join(ingress, token);
+        start(dashboardLink);
+        check();
+        idle();
+        killLeader();
+        killNodes();
+        check();
+        heap();
+    }
+
+    private void heap() throws IOException {
+        leader.countObjects();
+        var step = new Step();
+        while (leader.liveHeapBytes() == 0) {
+            if (step.seconds() > SETTLING.toSeconds()) {
+                throw new IOException("time limit: the leader has not counted its objects");
+            }
+            pause(Duration.ofSeconds(1));
+        }
+        figure("leader.heap", leader.liveHeapBytes() / MIB, "MiB", "live objects of the second leader at the end");
+    }
+
+    private void join(int ingress, String token) throws IOException {
+        var real = managerNodes(leader.api());
+        for (var node : real) {
+            var update = UpdateNodeRequest.newBuilder().setId(node.getId());
+            update.setSpec(node.getSpec().toBuilder().setAvailability(Availability.AVAILABILITY_DRAIN));
+            leader.api()
+                    .call(
+                            ControlCalls.updateNode(),
+                            update.setVersion(node.getMeta().getVersion()).build());
+        }
+        findLeader();
+        var step = new Step();
+        fleet.join(
+                nodes,
+                ingress,
+                token,
+                Availability.AVAILABILITY_ACTIVE,
+                real.getFirst().getDescription());
+        awaitNodes(0);
+        step.print("join", nodes + " nodes, until each has its assignments");
+        expectedTerm = term();
+    }
+
+    private void start(String dashboardLink) throws Exception {
+        var services = Workload.services(tasks);
+        var node = fleet.ask(all -> all.getFirst().identity());
+        var users = new Users(leader, dashboardLink, node.roots(), fleet.nanoTime());
+        var step = new Step();
+        create(services.getFirst());
+        var name = services.getFirst().getAnnotations().getName();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var api = threads.submit(() -> users.callApi(name, node.nodeId()));
+            var pages = threads.submit(() -> users.loadPages(name, node.nodeId()));
+            try {
+                Parallel.forEach(services.size() - 1, CREATES_AT_ONCE, i -> create(services.get(i + 1)));
+                awaitTasks();
+            } finally {
+                users.stop();
+            }
+            figure("start.rate", tasks / step.seconds(), "tasks/s", "to RUNNING, by wall time");
+            figure("start.rate.leader", tasks / step.leaderSeconds(), "tasks/s", "by the leader's processor time");
+            step.print("start", tasks + " tasks in " + services.size() + " services");
+            latency("api", api.get());
+            latency("dashboard", pages.get());
+        }
+    }
+
+    private void create(ServiceSpec spec) throws IOException {
+        leader.api()
+                .call(
+                        ControlCalls.createService(),
+                        CreateServiceRequest.newBuilder().setSpec(spec).build());
+    }
+
+    private void latency(String name, Users.Latency latency) {
+        figure(
+                name + ".p99",
+                latency.percentile(99).toMillis(),
+                "ms",
+                "%d requests while tasks start, %d failed; median %d ms, longest %d ms (%s)"
+                        .formatted(
+                                latency.sorted().size(),
+                                latency.failed(),
+                                latency.percentile(50).toMillis(),
+                                latency.percentile(100).toMillis(),
+                                latency.slowest()));
+    }
+
+    private void idle() throws IOException {
+        var step = new Step();
+        pause(IDLE);
+        figure("leader.idle", 100 * step.leaderSeconds() / step.seconds(), "%", "of a processor, with heartbeats only");
+        figure("leader.rss", leader.residentBytes() / MIB, "MiB", "resident memory");
+        figure("leader.pause", leader.longestPause().toMillis(), "ms", "the longest so far");
+        figure("elections", term() - expectedTerm, "terms", "that nobody caused, from the last join until now");
+        figure("down", calledDown(), "nodes", "healthy ones that were called down so far");
+    }
+
+    private void killLeader() throws IOException {
+        findLeader();
+        // Real agents compute their digests at the same time, each on a processor of its own.
+        fleet.ask(List::copyOf).forEach(node -> fleet.ask(_ -> node.tables.known()));
+        long term = term();
+        long down = calledDown();
+        var step = new Step();
+        leader.process().destroyForcibly();
+        leader.process().onExit().join();
+        findLeader();
+        double serves = step.seconds();
+        figure("failover.serves", serves, "s", "from the kill of the leader until another manager answers a read");
+        awaitNodes(term);
+        step.print("failover", "until all nodes have their assignments from the next leader");
+        expectedTerm = term();
+        figure("failover.terms", expectedTerm - term, "terms", "1 if the first election succeeds and its leader stays");
+        awaitTasks();
+        figure("failover.down", calledDown() - down, "nodes", "healthy ones that were called down");
+    }
+
+    private void killNodes() throws IOException {
+        var step = new Step();
+        int lost = fleet.ask(all -> {
+            var victims = IntStream.range(0, nodes / 10)
+                    .mapToObj(i -> all.get(10 * i))
+                    .collect(Collectors.toSet());
+            victims.forEach(SimulatedNode::kill);
+            all.removeAll(victims);
+            return victims.stream().mapToInt(node -> node.tasks.running()).sum();
+        });
+        long down = calledDown();
+        awaitTasks();
+        step.print(
+                "loss",
+                "until the %d tasks of %d killed nodes run elsewhere; a node is down after 15 s"
+                        .formatted(lost, nodes / 10));
+        figure("loss.down", calledDown() - down, "nodes", "healthy ones that were called down");
+        figure("loss.elections", term() - expectedTerm, "terms", "that nobody caused, since the failover");
+        figure(
+                "loss.pause",
+                leader.longestPause().toMillis(),
+                "ms",
+                "the longest of the second leader in the whole run");
+    }
+
+    private void check() throws IOException {
+        var step = new Step();
+        for (var wrong = FleetCheck.difference(fleet, leader.api());
+                wrong.isPresent();
+                wrong = FleetCheck.difference(fleet, leader.api())) {
+            if (step.seconds() > SETTLING.toSeconds()) {
+                throw new IllegalStateException("nodes and API do not agree: " + wrong.get());
+            }
+            pause(Duration.ofSeconds(2));
+        }
+        System.err.printf(Locale.ROOT, "nodes and API agree (%.0f s)%n", step.seconds());
+    }
+
+    private void awaitNodes(long afterTerm) {
+        fleet.await("nodes have their assignments", nodes, limit, node -> node.term() > afterTerm ? 1 : 0);
+    }
+
+    private void awaitTasks() {
+        fleet.await("tasks run", tasks, limit, node -> node.tasks.running());
+    }
+
+    private long term() {
+        return fleet.ask(
+                all -> all.stream().mapToLong(SimulatedNode::term).max().orElse(0));
+    }
+
+    /** How often any manager has called a living node down. */
+    private long calledDown() throws IOException {
+        var living = fleet.ask(
+                all -> all.stream().map(node -> node.identity().nodeId()).collect(Collectors.toSet()));
+        long count = 0;
+        for (var manager : managers) {
+            count += manager.calledDown().stream().filter(living::contains).count();
+        }
+        return count;
+    }
+
+    private void findLeader() throws IOException {
+        var living =
+                managers.stream().filter(manager -> manager.process().isAlive()).toList();
+        var step = new Step();
+        var problem = "no manager leads";
+        while (step.seconds() < SETTLING.toSeconds()) {
+            try {
+                for (var node : managerNodes(living.getFirst().api())) {
+                    for (var manager : living) {
+                        var status = node.getManagerStatus();
+                        if (status.getLeader() && status.getAddress().startsWith(manager.address() + ":")) {
+                            leader = manager;
+                            return;
+                        }
+                    }
+                }
+            } catch (IOException e) {
+                problem = e.getMessage();
+            }
+            pause(Duration.ofMillis(50));
+        }
+        throw new IOException("time limit: " + problem);
+    }
+
+    static List<Node> managerNodes(UnixHttp api) throws IOException {
+        var request = ListNodesRequest.newBuilder();
+        request.addFiltersBuilder().setKey("role").addValues("manager");
+        return api.call(ControlCalls.listNodes(), request.build()).getNodesList();
+    }
+
+    private void pause(Duration duration) {
+        long end = fleet.nanoTime().getAsLong() + duration.toNanos();
+        while (end - fleet.nanoTime().getAsLong() > 0) {
+            LockSupport.parkNanos(end - fleet.nanoTime().getAsLong());
+        }
+    }
+
+    private void figure(String name, long value, String unit, String context) {
+        out.printf(Locale.ROOT, "fleet.%s\t%d\t%s\t%s%n", name, value, unit, context);
+    }
+
+    private void figure(String name, double value, String unit, String context) {
+        out.printf(Locale.ROOT, "fleet.%s\t%.1f\t%s\t%s%n", name, value, unit, context);
+    }
+
+    /** What has been used since a step began. */
+    private final class Step {
+        private final long beginNanos = fleet.nanoTime().getAsLong();
+        private final long rows = fleet.receivedRows();
+        private final Duration own = ownTime();
+        private final Map<RealManager, Duration> used = managers.stream()
+                .filter(manager -> manager.process().isAlive())
+                .collect(Collectors.toMap(manager -> manager, RealManager::processorTime));
+
+        private static Duration ownTime() {
+            return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
+        }
+
+        double seconds() {
+            return (fleet.nanoTime().getAsLong() - beginNanos) / 1e9;
+        }
+
+        double leaderSeconds() {
+            return leader.processorTime().minus(used.get(leader)).toMillis() / 1e3;
+        }
+
+        void print(String name, String context) {
+            figure(name, seconds(), "s", context);
+            figure(
+                    name + ".leader",
+                    leaderSeconds(),
+                    "s",
+                    "of processor time; the simulated nodes took %d s and got %d rows of tables; failed calls: %s"
+                            .formatted(
+                                    ownTime().minus(own).toSeconds(),
+                                    fleet.receivedRows() - rows,
+                                    fleet.takeFailures()));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.muster.bench.fleet;
+
+import dev.muster.cluster.UnixHttp;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A manager's daemon on this machine. Its JVM logs safepoints, and prints a histogram of its heap on SIGQUIT.
+ *
+ * @param directory has its sockets and its log
+ */
+record RealManager(String address, Path directory, ProcessHandle process) {
+    private static final Pattern PAUSE = Pattern.compile("Total: (\\d+) ns");
+    private static final Pattern SILENT = Pattern.compile("node (\\w+) is silent");
+    private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
+    private static final Pattern LIVE = Pattern.compile("Total\\s+\\d+\\s+(\\d+)");
+
+    /** From {@code ADDRESS,DIRECTORY,PID}. */
+    static RealManager parse(String text) {
+        var parts = text.split(",", -1);
+        return new RealManager(
+                parts[0],
+                Path.of(parts[1]),
+                ProcessHandle.of(Long.parseLong(parts[2])).orElseThrow());
+    }
+
+    UnixHttp api() {
+        return new UnixHttp(directory.resolve("muster.sock"));
+    }
+
+    UnixHttp docker() {
+        return new UnixHttp(directory.resolve("docker.sock"));
+    }
+
+    Duration processorTime() {
+        return process.info()
+                .totalCpuDuration()
+                .orElseThrow(() -> new IllegalStateException(
+                        "the manager at " + address + " has ended: see " + directory.resolve("log")));
+    }
+
+    long residentBytes() throws IOException {
+        return 1024 * largest(RESIDENT, Files.readString(Path.of("/proc/" + process.pid() + "/status")));
+    }
+
+    /** Makes the JVM collect all garbage and count what is left. This pauses the daemon. */
+    void countObjects() throws IOException {
+        new ProcessBuilder("sh", "-c", "kill -QUIT " + process.pid())
+                .start()
+                .onExit()
+                .join();
+    }
+
+    /** The result of {@link #countObjects}; 0 until there is one. */
+    long liveHeapBytes() throws IOException {
+        return largest(LIVE, log());
+    }
+
+    /** The longest time for which the JVM has stopped all threads. */
+    Duration longestPause() throws IOException {
+        return Duration.ofNanos(largest(PAUSE, log()));
+    }
+
+    /** The nodes that this manager has called down. */
+    List<String> calledDown() throws IOException {
+        return SILENT.matcher(log()).results().map(found -> found.group(1)).toList();
+    }
+
+    private static long largest(Pattern number, String text) {
+        return number.matcher(text)
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .max()
+                .orElse(0);
+    }
+
+    private String log() throws IOException {
+        return Files.readString(directory.resolve("log"), StandardCharsets.ISO_8859_1);
+    }
+}

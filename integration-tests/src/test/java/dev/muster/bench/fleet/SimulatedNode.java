@@ -1,0 +1,100 @@
+package dev.muster.bench.fleet;
+
+import dev.muster.api.NodeDescription;
+import dev.muster.pki.ManagerAddress;
+import dev.muster.pki.ManagerChannel;
+import dev.muster.pki.NodeIdentity;
+import dev.muster.pki.TlsContexts;
+import dev.muster.worker.agent.LinkFailure;
+import dev.muster.worker.agent.ManagerSearch;
+import io.grpc.Attributes;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.epoll.EpollSocketChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Optional;
+
+/**
+ * A worker without containers or kernel tables. It runs one session after another, and looks for the leader as a real
+ * agent does. Only the fleet's thread uses this.
+ */
+final class SimulatedNode {
+    private final Fleet fleet;
+    private final TlsContexts tls;
+    private final InetAddress address;
+    private final NodeDescription description;
+    private final ManagerSearch search;
+    final SimulatedTasks tasks;
+    final SimulatedTables tables;
+    private Optional<SimulatedSession> session = Optional.empty();
+    private boolean killed;
+
+    SimulatedNode(Fleet fleet, NodeIdentity identity, InetAddress address, NodeDescription description) {
+        this.fleet = fleet;
+        this.tls = new TlsContexts(identity, fleet.clock());
+        this.address = address;
+        this.description = description;
+        this.search = new ManagerSearch(fleet.managers(), fleet.nanoTime(), fleet.random());
+        this.tasks = new SimulatedTasks(fleet, () -> session.ifPresent(SimulatedSession::report));
+        this.tables = new SimulatedTables(fleet.rows());
+    }
+
+    NodeIdentity identity() {
+        return tls.identity();
+    }
+
+    boolean servesPublishedPorts() {
+        return Boolean.parseBoolean(description.getEngineLabelsOrThrow(Fleet.INGRESS_LABEL));
+    }
+
+    void connect() {
+        if (!killed) {
+            var manager = search.next();
+            var next = new SimulatedSession(fleet, this, manager, channel(ManagerAddress.parse(manager)));
+            session = Optional.of(next);
+            next.register(description);
+        }
+    }
+
+    /** Like {@link ManagerChannel#open}, but from this node's address, and with all work on the fleet's thread. */
+    private ManagedChannel channel(ManagerAddress manager) {
+        return NettyChannelBuilder.forAddress(new InetSocketAddress(manager.host(), manager.port()))
+                .localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
+                    @Override
+                    public SocketAddress createSocketAddress(SocketAddress remote, Attributes attributes) {
+                        return new InetSocketAddress(address, 0);
+                    }
+                })
+                .sslContext(tls.client())
+                .flowControlWindow(ManagerChannel.FLOW_WINDOW_BYTES)
+                .maxInboundMessageSize(ManagerChannel.MAX_MESSAGE_BYTES)
+                .eventLoopGroup(fleet.loop())
+                .channelType(EpollSocketChannel.class, InetSocketAddress.class)
+                .executor(fleet.loop())
+                .disableRetry()
+                .build();
+    }
+
+    void registered() {
+        search.registered();
+    }
+
+    void failed(LinkFailure failure) {
+        session = Optional.empty();
+        fleet.after(search.failed(failure), this::connect);
+    }
+
+    /** The term of the leader whose assignments the node follows; 0 if there is none. */
+    long term() {
+        return session.map(SimulatedSession::term).orElse(0L);
+    }
+
+    /** Drops the connection for good. */
+    void kill() {
+        killed = true;
+        session.ifPresent(SimulatedSession::close);
+        session = Optional.empty();
+    }
+}
