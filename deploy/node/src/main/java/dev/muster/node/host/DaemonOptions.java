@@ -1,5 +1,6 @@
 package dev.muster.node.host;
 
+import dev.muster.api.IngressLabel;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.NameRules;
 import dev.muster.manager.state.ClusterReducer;
@@ -258,6 +259,9 @@ public final class DaemonOptions {
         containers.defaults();
         metricsPort();
         GenericResources.parse(genericResources);
+        IngressLabel.problem(labels).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem);
+        });
         Optional.ofNullable(dockerAddress).ifPresent(address -> HostPort.parse(address, 0));
         dockerNames.stream()
                 .filter(name -> !name.isEmpty() && !ContainerSpecCheck.isAddress(name))

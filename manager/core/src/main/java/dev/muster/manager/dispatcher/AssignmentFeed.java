@@ -1,30 +1,21 @@
 package dev.muster.manager.dispatcher;
 
-import dev.muster.api.Assignment;
-import dev.muster.api.AssignmentChange;
-import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Generation;
 import dev.muster.api.KnownTable;
-import dev.muster.api.TaskStates;
-import dev.muster.manager.dispatcher.TableChanges.ItemChange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
  * The next messages to send on one agent's assignment stream: everything at first, then the differences from what was
- * sent. Changes between two sends are merged, so a slow agent costs no more memory than its tables and always gets the
+ * sent. Changes between two sends become one set, so a slow agent always gets the
  * newest state. One thread marks changes, one takes messages, and any thread acknowledges. It reads no clock.
  */
 final class AssignmentFeed implements StopOrder.Listener {
@@ -40,18 +31,8 @@ final class AssignmentFeed implements StopOrder.Listener {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition signalled = lock.newCondition();
     private final Deque<InFlight> inFlight = new ArrayDeque<>();
-    private final SortedMap<ItemKey, ItemChange> pending = new TreeMap<>();
-
-    /** The node's own items as the agent has them. */
-    private SortedMap<ItemKey, Assignment> nodeItems = new TreeMap<>();
-
-    private Set<String> networks = Set.of();
-
-    /**
-     * The networks that the node has left since the last send. Changes in them are not marked, even if the node comes
-     * back.
-     */
-    private final Set<String> left = new TreeSet<>();
+    private final SentItems items;
+    private final SentTables tables;
 
     /** The tables that the agent has, and those that it is to have. */
     private NetworkTables sent;
@@ -61,7 +42,6 @@ final class AssignmentFeed implements StopOrder.Listener {
     private List<KnownTable> known;
 
     private boolean complete = true;
-    private boolean nodeItemsMarked = true;
     private boolean closed;
     private volatile long confirmedVersion = -1;
 
@@ -74,6 +54,8 @@ final class AssignmentFeed implements StopOrder.Listener {
         this.known = known;
         this.sent = tables;
         this.target = tables;
+        this.items = new SentItems(nodeId, stops::holds);
+        this.tables = new SentTables(nodeId);
         this.stops = stops;
         this.generations = generations;
     }
@@ -94,16 +76,12 @@ final class AssignmentFeed implements StopOrder.Listener {
         try {
             target = next;
             if (!complete) {
-                if (changes.everything() || changes.nodes().contains(nodeId)) {
-                    nodeItemsMarked = true;
-                    networks.stream()
-                            .filter(network -> !next.state().nodesIn(network).containsKey(nodeId))
-                            .forEach(left::add);
+                changes.nodes().tasks().getOrDefault(nodeId, Set.of()).forEach(id -> items.markTask(id, next.state()));
+                if (changes.nodes().networks().contains(nodeId)) {
+                    items.markNetworks();
+                    tables.markMembership(next);
                 }
-                nodeItemsMarked |= changes.ids().stream().anyMatch(key -> nodeItems.containsKey(key));
-                for (var network : networks) {
-                    changes.tables().getOrDefault(network, Map.of()).forEach(this::merge);
-                }
+                tables.mark(next, changes.tables());
             }
             signalIfDue();
         } finally {
@@ -111,11 +89,11 @@ final class AssignmentFeed implements StopOrder.Listener {
         }
     }
 
-    /** Marks the node's own items for another check: a task may be told to stop now. */
-    void markNodeItems() {
+    /** Marks the held tasks for another check: one may be told to stop now. */
+    void markHeld() {
         lock.lock();
         try {
-            nodeItemsMarked = true;
+            items.markHeld();
             signalIfDue();
         } finally {
             lock.unlock();
@@ -210,17 +188,8 @@ final class AssignmentFeed implements StopOrder.Listener {
         }
     }
 
-    private void merge(ItemKey key, ItemChange change) {
-        var earlier = pending.get(key);
-        if (earlier == null) {
-            pending.put(key, change);
-        } else {
-            earlier.then(change).ifPresentOrElse(both -> pending.put(key, both), () -> pending.remove(key));
-        }
-    }
-
     private boolean due() {
-        return complete || nodeItemsMarked || !pending.isEmpty();
+        return complete || items.marked() || tables.marked();
     }
 
     private void signalIfDue() {
@@ -252,9 +221,6 @@ final class AssignmentFeed implements StopOrder.Listener {
     private List<AssignmentsMessage> take() {
         var messages = complete ? everything() : differences();
         complete = false;
-        nodeItemsMarked = false;
-        pending.clear();
-        left.clear();
         if (messages.isEmpty()) {
             reached();
             return messages;
@@ -269,76 +235,18 @@ final class AssignmentFeed implements StopOrder.Listener {
     }
 
     private List<AssignmentsMessage> everything() {
-        nodeItems = next();
-        networks = NodeItems.networks(nodeItems.keySet());
-        var whole = new FullAssignments(nodeItems.values(), known);
-        networks.stream().sorted().forEach(network -> whole.add(network, target.of(network)));
+        items.markAll(target.state());
+        var whole = new FullAssignments(items.take(sent.state(), target.state()), known);
+        tables.addAll(target, whole);
         known = List.of();
         return AssignmentMessages.numbered(AssignmentsMessage.Type.COMPLETE, whole.messages(), generations);
     }
 
     private List<AssignmentsMessage> differences() {
-        var changes = new ArrayList<AssignmentChange>();
-        if (nodeItemsMarked) {
-            var next = next();
-            compare(nodeItems, next, changes);
-            var nextNetworks = NodeItems.networks(next.keySet());
-            joinAndLeave(nextNetworks, changes);
-            nodeItems = next;
-            networks = nextNetworks;
-        }
-        pending.forEach((key, change) -> changes.add(
-                change.after().map(AssignmentMessages::set).orElseGet(() -> AssignmentMessages.remove(key))));
+        var changes = new ArrayList<>(items.take(sent.state(), target.state()));
+        tables.take(sent, target, changes);
         return changes.isEmpty()
                 ? List.of()
                 : AssignmentMessages.of(AssignmentsMessage.Type.INCREMENTAL, changes, generations);
-    }
-
-    /** The node's own items at the target, except that a held task is not told to stop yet. */
-    private SortedMap<ItemKey, Assignment> next() {
-        var next = NodeItems.of(target.state(), nodeId);
-        for (var entry : next.entrySet()) {
-            var earlier = nodeItems.get(entry.getKey());
-            if (earlier != null
-                    && entry.getKey().type() == AssignmentKey.Type.TASK
-                    && !TaskStates.stopRequested(earlier.getTask())
-                    && TaskStates.stopRequested(entry.getValue().getTask())
-                    && stops.holds(entry.getKey().id())) {
-                entry.setValue(earlier);
-            }
-        }
-        return next;
-    }
-
-    private static void compare(
-            SortedMap<ItemKey, Assignment> before,
-            SortedMap<ItemKey, Assignment> after,
-            List<AssignmentChange> changes) {
-        after.forEach((key, item) -> {
-            var earlier = Optional.ofNullable(before.get(key));
-            if (earlier.filter(known -> NodeItems.same(known, item)).isEmpty()) {
-                changes.add(AssignmentMessages.set(item));
-            }
-        });
-        for (var key : before.keySet()) {
-            if (!after.containsKey(key)) {
-                changes.add(AssignmentMessages.remove(key));
-            }
-        }
-    }
-
-    /** Adds the whole tables of networks that the node enters, and removes all rows of those that it leaves. */
-    private void joinAndLeave(Set<String> nextNetworks, List<AssignmentChange> changes) {
-        networks.stream().filter(network -> !nextNetworks.contains(network)).forEach(left::add);
-        for (var network : left) {
-            sent.of(network).rows().keySet().forEach(key -> changes.add(AssignmentMessages.remove(key)));
-        }
-        pending.keySet()
-                .removeIf(key -> left.stream().anyMatch(network -> key.id().startsWith(network + "/")));
-        for (var network : nextNetworks) {
-            if (!networks.contains(network) || left.contains(network)) {
-                changes.addAll(target.of(network).rows().values());
-            }
-        }
     }
 }

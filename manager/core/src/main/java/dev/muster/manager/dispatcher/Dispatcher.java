@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -44,6 +45,12 @@ final class Dispatcher implements AutoCloseable {
 
     /** The longest wait for updates before the clock is read again, because the clock may be set meanwhile. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
+    /**
+     * The pause after a round of updates, for each node that was told something. So the leader sends at most 5,000 sets
+     * a second, each with all that has happened meanwhile, instead of spending its time on many small ones.
+     */
+    private static final Duration PAUSE_PER_NODE = Duration.ofNanos(200_000);
 
     private final ClusterStates.Subscription updates;
     private final ClusterStates states;
@@ -67,7 +74,7 @@ final class Dispatcher implements AutoCloseable {
     /** The tables of the latest state that the updates have reached. */
     private NetworkTables tables;
 
-    /** Whether some feeds have not been moved to these tables yet, and when all feeds were last moved. */
+    /** Whether some feeds have not been moved to these tables yet, and when all feeds were last moved. Only the thread of the updates uses these two. */
     private boolean feedsBehind;
 
     private long feedsMovedNanos;
@@ -104,12 +111,14 @@ final class Dispatcher implements AutoCloseable {
     void runUpdates() {
         try {
             while (!isClosed()) {
-                updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
+                int told = updates.await(stops.untilNextDeadline(nanoTime.getAsLong())
                                 .map(wait -> Durations.min(wait, MAX_WAIT))
                                 .orElse(MAX_WAIT))
-                        .ifPresent(this::deliver);
+                        .map(update -> deliver(update.listed()))
+                        .orElse(0);
                 moveFeedsOn();
                 releaseStops();
+                var _ = closed.await(PAUSE_PER_NODE.toNanos() * told, TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -118,7 +127,7 @@ final class Dispatcher implements AutoCloseable {
 
     /** One pass of {@link #runUpdates}, without waiting. */
     void passUpdates() {
-        updates.poll().ifPresent(this::deliver);
+        updates.poll().ifPresent(update -> deliver(update.listed()));
         moveFeedsOn();
         releaseStops();
     }
@@ -218,9 +227,7 @@ final class Dispatcher implements AutoCloseable {
     /** Releases the stops that all nodes have confirmed, or that have waited long enough. */
     void releaseStops() {
         for (var nodeId : stops.release(nanoTime.getAsLong())) {
-            synchronized (this) {
-                feed(nodeId).ifPresent(AssignmentFeed::markNodeItems);
-            }
+            feed(nodeId).ifPresent(AssignmentFeed::markHeld);
         }
     }
 
@@ -269,49 +276,46 @@ final class Dispatcher implements AutoCloseable {
         return tables;
     }
 
-    private void deliver(ClusterStates.Update update) {
+    /** Returns the number of nodes that may be told something. */
+    private int deliver(ClusterStates.Update update) {
         var changes = TableChanges.of(update);
         var next = tables().after(update, changes);
+        var concerned = new TreeSet<>(changes.concerned(update.after()));
+        List<AssignmentFeed> feeds;
         synchronized (this) {
             tables = next;
-            var asked = stops.begin(update, this::feed, nanoTime.getAsLong());
-            if (changes.everything()) {
-                feeds().forEach(feed -> feed.mark(next, changes));
-            } else {
-                var concerned = changes.concerned(update.after());
-                concerned.addAll(asked);
-                concerned.forEach(nodeId -> feed(nodeId).ifPresent(feed -> feed.mark(next, changes)));
-                feedsBehind = true;
-            }
+            concerned.addAll(stops.begin(update, this::feed, nanoTime.getAsLong()));
+            feeds = concerned.stream().map(this::feed).flatMap(Optional::stream).toList();
             sessionUpdates.send(sessions, update);
         }
-        var touched = update.touched();
-        var nodeIds = touched.everything() ? sessionIds() : touched.ids(Kind.KIND_NODE);
-        nodeIds.stream().filter(nodeId -> update.after().node(nodeId).isEmpty()).forEach(this::removed);
+        // Without the lock: a feed may be busy with a large table, and heartbeats must not wait for that.
+        feeds.forEach(feed -> feed.mark(next, changes));
+        feedsBehind = true;
+        update.touched().ids(Kind.KIND_NODE).stream()
+                .filter(nodeId -> update.after().node(nodeId).isEmpty())
+                .forEach(this::removed);
+        return feeds.size();
     }
 
     /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. */
     private void moveFeedsOn() {
         long now = nanoTime.getAsLong();
-        synchronized (this) {
-            if (feedsBehind && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
-                feeds().forEach(feed -> feed.mark(tables, TableChanges.NONE));
-                feedsBehind = false;
-                feedsMovedNanos = now;
-            }
+        if (feedsBehind && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
+            var newest = tables();
+            feeds().forEach(feed -> feed.mark(newest, TableChanges.NONE));
+            feedsBehind = false;
+            feedsMovedNanos = now;
         }
     }
 
-    /** Under the lock. */
-    private List<AssignmentFeed> feeds() {
+    private synchronized List<AssignmentFeed> feeds() {
         return sessions.values().stream()
                 .map(AgentSession::feed)
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    /** Under the lock. */
-    private Optional<AssignmentFeed> feed(String nodeId) {
+    private synchronized Optional<AssignmentFeed> feed(String nodeId) {
         return Optional.ofNullable(sessions.get(nodeId)).flatMap(AgentSession::feed);
     }
 

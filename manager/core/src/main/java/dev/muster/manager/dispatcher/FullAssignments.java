@@ -1,13 +1,11 @@
 package dev.muster.manager.dispatcher;
 
 import com.google.protobuf.ByteString;
-import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.KeptTable;
 import dev.muster.api.KnownTable;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,8 +22,8 @@ final class FullAssignments {
     /**
      * @param known the digests of the network tables that the agent already has
      */
-    FullAssignments(Collection<Assignment> nodeItems, List<KnownTable> known) {
-        nodeItems.forEach(item -> changes.add(AssignmentMessages.set(item)));
+    FullAssignments(List<AssignmentChange> nodeItems, List<KnownTable> known) {
+        changes.addAll(nodeItems);
         this.known = known.stream()
                 .collect(Collectors.toMap(KnownTable::getNetworkId, KnownTable::getDigests, (_, last) -> last));
     }

@@ -38,9 +38,8 @@ final class NetworkItems {
 
     /** The whole table of a network. */
     static SortedMap<ItemKey, Assignment> table(ClusterState state, String networkId) {
-        var items = new TreeMap<ItemKey, Assignment>();
+        var items = peers(state, networkId);
         for (var nodeId : state.nodesIn(networkId).keySet()) {
-            peer(state, networkId, nodeId).ifPresent(item -> items.put(ItemKey.peer(networkId, nodeId), item));
             items.putAll(containers(state, networkId, nodeId));
         }
         for (var taskId : state.tasksByNetwork(networkId).keySet()) {
@@ -51,6 +50,14 @@ final class NetworkItems {
         for (var serviceId : services.keySet()) {
             service(state, networkId, serviceId)
                     .ifPresent(item -> items.put(ItemKey.service(networkId, serviceId), item));
+        }
+        return items;
+    }
+
+    static SortedMap<ItemKey, Assignment> peers(ClusterState state, String networkId) {
+        var items = new TreeMap<ItemKey, Assignment>();
+        for (var nodeId : state.nodesIn(networkId).keySet()) {
+            peer(state, networkId, nodeId).ifPresent(item -> items.put(ItemKey.peer(networkId, nodeId), item));
         }
         return items;
     }
@@ -84,7 +91,10 @@ final class NetworkItems {
                 .orElse(List.of());
     }
 
-    /** A task with an address in the network, from the time it has a node until it has ended. */
+    /**
+     * A task with an address in the network, from the time it has a node until it has ended. The ingress network has
+     * many nodes and no names, so it lists a task only while it runs, and without them.
+     */
     static Optional<Assignment> endpoint(ClusterState state, String networkId, String taskId) {
         var task = state.task(taskId)
                 .filter(found -> !TaskStates.ended(found) && !found.getNodeId().isEmpty());
@@ -93,7 +103,10 @@ final class NetworkItems {
         }
         var attachment = attachment(task.get().getNetworksList(), networkId);
         var node = state.node(task.get().getNodeId());
-        if (attachment.isEmpty() || node.isEmpty()) {
+        boolean ingress = isIngress(state, networkId);
+        if (attachment.isEmpty()
+                || node.isEmpty()
+                || (ingress && task.get().getStatus().getState() != TaskState.TASK_RUNNING)) {
             return Optional.empty();
         }
         return Optional.of(Assignment.newBuilder()
@@ -107,11 +120,10 @@ final class NetworkItems {
                         .setServing(serving(task.get(), node.get()))
                         .setLastResort(serving(task.get(), node.get())
                                 && task.get().getStatus().getListening() != Listening.LISTENING_OPEN)
-                        // Only names depend on it, and the ingress network has none.
-                        .setStarting(starting(task.get(), node.get()) && !isIngress(state, networkId))
+                        .setStarting(starting(task.get(), node.get()))
                         .setStopping(is(TaskState.TASK_RUNNING, task.get(), node.get())
                                 && TaskStates.stopRequested(task.get()))
-                        .addAllNames(names(state, task.get(), state.revision(task.get()))))
+                        .addAllNames(ingress ? List.of() : names(state, task.get(), state.revision(task.get()))))
                 .build());
     }
 
@@ -189,6 +201,11 @@ final class NetworkItems {
         return networks;
     }
 
+    /** The networks in which a node has an address. */
+    static Set<String> networks(ClusterState state, String nodeId) {
+        return networks(state.node(nodeId).map(Node::getAttachmentsList).orElse(List.of()));
+    }
+
     /** The networks in which a task or node has an address. */
     static Set<String> networks(List<NetworkAttachment> attachments) {
         var networks = new TreeSet<String>();
@@ -250,7 +267,7 @@ final class NetworkItems {
         return revision.getTask().getContainer().getHostname().contains("{{");
     }
 
-    private static boolean isIngress(ClusterState state, String networkId) {
+    static boolean isIngress(ClusterState state, String networkId) {
         return state.network(networkId)
                 .filter(network -> network.getSpec().getIngress())
                 .isPresent();

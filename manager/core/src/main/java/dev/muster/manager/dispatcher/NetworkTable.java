@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
-import dev.muster.manager.dispatcher.TableChanges.ItemChange;
 import dev.muster.manager.state.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +58,7 @@ final class NetworkTable {
         return new NetworkTable(rows, null, null);
     }
 
-    NetworkTable with(Map<ItemKey, ItemChange> changes) {
+    NetworkTable with(Map<ItemKey, AssignmentChange> changes) {
         if (changes.isEmpty()) {
             return this;
         }
@@ -67,7 +66,7 @@ final class NetworkTable {
         var ready = prepared;
         for (var change : changes.entrySet()) {
             var key = change.getKey();
-            var row = change.getValue().after().map(AssignmentMessages::set);
+            var row = Optional.of(change.getValue()).filter(AssignmentChange::hasSet);
             next = row.isPresent() ? next.plus(key, row.get()) : next.minus(key);
             ready = ready == null ? null : ready.with(key, row);
         }

@@ -16,13 +16,13 @@ final class NetworkTables {
     private final ClusterState state;
 
     /** Guarded by this. */
-    private PersistentMap<String, NetworkTable> made;
+    private PersistentMap<TableId, NetworkTable> made;
 
     NetworkTables(ClusterState state) {
-        this(state, PersistentMap.ofTexts());
+        this(state, PersistentMap.rankedBy(table -> PersistentMap.rank(table.networkId())));
     }
 
-    private NetworkTables(ClusterState state, PersistentMap<String, NetworkTable> made) {
+    private NetworkTables(ClusterState state, PersistentMap<TableId, NetworkTable> made) {
         this.state = state;
         this.made = made;
     }
@@ -31,10 +31,10 @@ final class NetworkTables {
         return state;
     }
 
-    synchronized NetworkTable of(String networkId) {
-        var known = made.get(networkId);
-        var table = known == null ? make(networkId) : known;
-        made = made.plus(networkId, table);
+    synchronized NetworkTable of(TableId id) {
+        var known = made.get(id);
+        var table = known == null ? NetworkTable.of(id.rows(state)) : known;
+        made = made.plus(id, table);
         return table;
     }
 
@@ -45,19 +45,16 @@ final class NetworkTables {
             var table = next.get(changed.getKey());
             next = table == null ? next : next.plus(changed.getKey(), table.with(changed.getValue()));
         }
-        for (var networkId :
-                changes.everything() ? next.keySet() : update.touched().ids(Kind.KIND_NETWORK)) {
-            next = staysAsItIs(update, networkId) ? next : next.minus(networkId);
+        for (var networkId : update.touched().ids(Kind.KIND_NETWORK)) {
+            if (!staysAsItIs(update, networkId)) {
+                next = next.minus(TableId.whole(networkId)).minus(new TableId(networkId, true));
+            }
         }
         return new NetworkTables(update.after(), next);
     }
 
-    private synchronized PersistentMap<String, NetworkTable> made() {
+    private synchronized PersistentMap<TableId, NetworkTable> made() {
         return made;
-    }
-
-    private NetworkTable make(String networkId) {
-        return NetworkTable.of(NetworkItems.table(state, networkId));
     }
 
     private static boolean staysAsItIs(ClusterStates.Update update, String networkId) {

@@ -1,7 +1,6 @@
 package dev.muster.manager.dispatcher;
 
 import dev.muster.api.Assignment;
-import dev.muster.api.AssignmentKey;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.LoginAssignment;
@@ -14,12 +13,10 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The items that are sent to one node only: its tasks, the objects that they are made from, and its own addresses. A
@@ -30,33 +27,19 @@ import java.util.stream.Collectors;
 final class NodeItems {
     private NodeItems() {}
 
-    static SortedMap<ItemKey, Assignment> of(ClusterState state, String nodeId) {
+    /** The items that a node needs for one of its tasks, besides the task. */
+    static SortedMap<ItemKey, Assignment> neededBy(ClusterState state, Task task) {
         var items = new TreeMap<ItemKey, Assignment>();
-        var images = new HashSet<String>();
-        for (var task : state.tasksByNode(nodeId).values()) {
-            if (visible(task)) {
-                items.put(
-                        ItemKey.task(task.getId()),
-                        Assignment.newBuilder().setTask(task).build());
-                var revision = state.revision(task);
-                items.put(
-                        ItemKey.revision(revision.getId()),
-                        Assignment.newBuilder().setRevision(revision).build());
-                if (!TaskStates.ended(task)) {
-                    addFiles(state, revision, items);
-                    images.add(image(revision));
-                    nextRevision(state, task).ifPresent(next -> {
-                        items.put(
-                                ItemKey.revision(next.getId()),
-                                Assignment.newBuilder().setRevision(next).build());
-                        images.add(image(next));
-                    });
-                }
-            }
+        var revision = state.revision(task);
+        addRevision(revision, items);
+        if (!TaskStates.ended(task)) {
+            addFiles(state, revision, items);
+            addLogin(state, revision, items);
+            nextRevision(state, task).ifPresent(next -> {
+                addRevision(next, items);
+                addLogin(state, next, items);
+            });
         }
-        images.forEach(image ->
-                state.loginFor(image).ifPresent(login -> items.put(ItemKey.login(login.getId()), assignment(login))));
-        state.node(nodeId).ifPresent(node -> addNetworks(state, node, items));
         return items;
     }
 
@@ -79,9 +62,13 @@ final class NodeItems {
     static boolean same(Assignment left, Assignment right) {
         // Most items are the same object on both sides, which is cheap to check.
         return left.equals(right)
-                || (left.hasTask() && right.hasTask() && stable(left.getTask()).equals(stable(right.getTask())))
+                || (left.hasTask() && right.hasTask() && same(left.getTask(), right.getTask()))
                 || (left.hasSecret() && right.hasSecret() && sameFile(left.getSecret(), right.getSecret()))
                 || (left.hasConfig() && right.hasConfig() && sameFile(left.getConfig(), right.getConfig()));
+    }
+
+    static boolean same(Task left, Task right) {
+        return stable(left).equals(stable(right));
     }
 
     /** The content of a secret or config never changes; only names and labels do. */
@@ -112,12 +99,23 @@ final class NodeItems {
                 : state.revision(task.getServiceId(), task.getNextRevision());
     }
 
-    private static String image(ServiceRevision revision) {
-        return revision.getTask().getContainer().getImage();
+    private static void addRevision(ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {
+        items.put(
+                ItemKey.revision(revision.getId()),
+                Assignment.newBuilder().setRevision(revision).build());
     }
 
-    /** The part of a login that nodes need. */
-    static Assignment assignment(ClusterLogin login) {
+    private static void addLogin(ClusterState state, ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {
+        state.loginFor(revision.getTask().getContainer().getImage())
+                .ifPresent(login -> items.put(ItemKey.login(login.getId()), assignment(login)));
+    }
+
+    /** The part of a registry's login that nodes need. */
+    static Optional<Assignment> login(ClusterState state, String registry) {
+        return Optional.ofNullable(state.logins().get(registry)).map(NodeItems::assignment);
+    }
+
+    private static Assignment assignment(ClusterLogin login) {
         return Assignment.newBuilder()
                 .setLogin(
                         LoginAssignment.newBuilder().setRegistry(login.getId()).setAuth(login.getAuth()))
@@ -140,8 +138,10 @@ final class NodeItems {
         }
     }
 
-    private static void addNetworks(ClusterState state, Node node, SortedMap<ItemKey, Assignment> items) {
-        for (var attachment : node.getAttachmentsList()) {
+    /** The networks in which the node has an address. */
+    static SortedMap<ItemKey, Assignment> networks(ClusterState state, String nodeId) {
+        var items = new TreeMap<ItemKey, Assignment>();
+        for (var attachment : state.node(nodeId).map(Node::getAttachmentsList).orElse(List.of())) {
             if (!attachment.getAddress().isEmpty()) {
                 state.network(attachment.getNetworkId())
                         .ifPresent(network -> items.put(
@@ -153,6 +153,7 @@ final class NodeItems {
                                         .build()));
             }
         }
+        return items;
     }
 
     /**
@@ -166,13 +167,5 @@ final class NodeItems {
                 .clearErr()
                 .clearPendingDelete()
                 .build();
-    }
-
-    /** The ids of the networks among these items. */
-    static Set<String> networks(Set<ItemKey> keys) {
-        return keys.stream()
-                .filter(key -> key.type() == AssignmentKey.Type.NETWORK)
-                .map(ItemKey::id)
-                .collect(Collectors.toUnmodifiableSet());
     }
 }

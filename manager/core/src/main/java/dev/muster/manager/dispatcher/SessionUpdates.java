@@ -21,8 +21,7 @@ final class SessionUpdates {
     void send(Map<String, AgentSession> sessions, ClusterStates.Update update) {
         var state = update.after();
         var forAll = SessionMessages.forAll(state);
-        var touched = update.touched();
-        for (var nodeId : touched.everything() ? sessions.keySet() : touched.ids(Kind.KIND_NODE)) {
+        for (var nodeId : update.touched().ids(Kind.KIND_NODE)) {
             Optional.ofNullable(sessions.get(nodeId)).ifPresent(session -> session.send(forAll, state));
         }
         if (SessionMessages.concernsAll(update) && !knownToAll.equals(Optional.of(forAll))) {

@@ -87,6 +87,7 @@ final class StopOrder {
      * Notes the tasks that this update tells to stop, and those that have stopped by themselves. Call before the
      * listeners hear of the update, one update after the other.
      *
+     * @param update a {@linkplain ClusterStates.Update#listed listed} one
      * @param listeners gives a node's listener, if it has one
      * @return the nodes that have to confirm the update before some task is told: they have to hear of it in any case
      */
@@ -193,7 +194,7 @@ final class StopOrder {
             long nowNanos,
             long deadlineNanos) {
         var barrier = new Barrier(state.version(), deadlineNanos);
-        for (var nodeId : state.nodesIn(network).keySet()) {
+        for (var nodeId : TableId.whole(network).readers(state)) {
             var listener = listeners.apply(nodeId).orElse(null);
             if (listener != null && !listener.confirmed(state.version())) {
                 asked.add(nodeId);
@@ -211,12 +212,6 @@ final class StopOrder {
 
     /** A task that does not serve any more need not wait. Under the lock. */
     private void freeStopped(ClusterStates.Update update) {
-        if (update.touched().everything()) {
-            stops.values().stream()
-                    .filter(stop -> !serves(update.after(), stop.taskId))
-                    .forEach(free::add);
-            return;
-        }
         for (var key : update.touched().keys()) {
             var stop = key.kind() == Kind.KIND_TASK ? stops.get(key.id()) : null;
             if (stop != null && !serves(update.after(), stop.taskId)) {
@@ -226,25 +221,10 @@ final class StopOrder {
     }
 
     private static List<Task> stopping(ClusterStates.Update update) {
-        var candidates = new ArrayList<Task>();
-        if (update.touched().everything()) {
-            for (var desired : List.of(TaskState.TASK_SHUTDOWN, TaskState.TASK_REMOVE)) {
-                candidates.addAll(update.after()
-                        .taskQueries()
-                        .tasksIn(desired, TaskState.TASK_RUNNING)
-                        .values());
-            }
-        } else {
-            for (var key : update.touched().keys()) {
-                if (key.kind() == Kind.KIND_TASK) {
-                    update.after()
-                            .task(key.id())
-                            .filter(TaskStates::stopRequested)
-                            .ifPresent(candidates::add);
-                }
-            }
-        }
-        return candidates.stream()
+        return update.touched().keys().stream()
+                .filter(key -> key.kind() == Kind.KIND_TASK)
+                .flatMap(key -> update.after().task(key.id()).stream())
+                .filter(TaskStates::stopRequested)
                 .filter(StopOrder::serves)
                 .filter(task -> update.before()
                         .task(task.getId())

@@ -224,7 +224,7 @@ public final class PersistentMap<K extends Comparable<? super K>, V> extends Abs
      * The first characters of a text as a number. A character too large for a byte counts as the largest byte, and ends
      * the number.
      */
-    static long rank(String text) {
+    public static long rank(String text) {
         long rank = 0;
         boolean exact = true;
         for (int i = 0; i < RANKED_CHARACTERS; i++) {

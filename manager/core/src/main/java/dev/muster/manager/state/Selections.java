@@ -1,28 +1,36 @@
 package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
+import dev.muster.api.IngressLabel;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
+import dev.muster.api.Node;
 import dev.muster.api.Service;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few services and networks that loops look at although nobody has touched them, by id. Immutable.
+ * The services, networks and nodes that loops look at although nobody has touched them, by id. Immutable.
  *
  * @param globalServices services and jobs with a task on each node, except those that are being removed
  * @param ingressNetworks except those that are being removed
  * @param unallocatedNetworks networks without a subnet or VNI
  * @param leavingNetworks networks that go when nothing uses them
+ * @param ingressNodes nodes that serve published ports
  */
 public record Selections(
         PersistentMap<String, Service> globalServices,
         PersistentMap<String, Network> ingressNetworks,
         PersistentMap<String, Network> unallocatedNetworks,
-        PersistentMap<String, Network> leavingNetworks) {
+        PersistentMap<String, Network> leavingNetworks,
+        PersistentMap<String, Node> ingressNodes) {
     static final Selections EMPTY = new Selections(
-            PersistentMap.ofTexts(), PersistentMap.ofTexts(), PersistentMap.ofTexts(), PersistentMap.ofTexts());
+            PersistentMap.ofTexts(),
+            PersistentMap.ofTexts(),
+            PersistentMap.ofTexts(),
+            PersistentMap.ofTexts(),
+            PersistentMap.ofTexts());
 
     /** The network of published ports, if the cluster has one. */
     public Optional<Network> ingress() {
@@ -36,7 +44,16 @@ public record Selections(
                     select(globalServices, key, (Service) after, Selections::isGlobal),
                     ingressNetworks,
                     unallocatedNetworks,
-                    leavingNetworks);
+                    leavingNetworks,
+                    ingressNodes);
+        }
+        if (key.kind() == Kind.KIND_NODE) {
+            return new Selections(
+                    globalServices,
+                    ingressNetworks,
+                    unallocatedNetworks,
+                    leavingNetworks,
+                    select(ingressNodes, key, (Node) after, IngressLabel::servesPorts));
         }
         if (key.kind() == Kind.KIND_NETWORK) {
             var network = (Network) after;
@@ -48,7 +65,8 @@ public record Selections(
                             key,
                             network,
                             it -> it.getVni() == 0 || it.getIpam().getConfigsCount() == 0),
-                    select(leavingNetworks, key, network, it -> it.getPendingDelete() || it.getRetired()));
+                    select(leavingNetworks, key, network, it -> it.getPendingDelete() || it.getRetired()),
+                    ingressNodes);
         }
         return this;
     }

@@ -13,6 +13,7 @@ import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.Generation;
+import dev.muster.api.IngressLabel;
 import dev.muster.api.Kind;
 import dev.muster.api.NodeState;
 import dev.muster.api.Task;
@@ -92,19 +93,9 @@ class AssignmentFeedTest {
     }
 
     @Test
-    void changesThatUndoEachOtherWhileNobodyTakesAreNotSent() {
-        cluster.node("node2", node -> node.getStatusBuilder().setState(NodeState.NODE_DOWN));
-        mark();
-        cluster.node("node2", node -> node.getStatusBuilder().setState(NodeState.NODE_READY));
-        mark();
-
-        assertThat(take()).isEmpty();
-    }
-
-    @Test
-    void manyChangesWhileNobodyTakesAreOneSet() {
-        for (int i = 0; i < 50; i++) {
-            var address = "192.168.9." + i;
+    void manyChangesWhileNobodyTakesAreOneSetOfBoundedSize() {
+        for (int i = 0; i < 2000; i++) {
+            var address = "192.168.9." + i % 250;
             cluster.node("node2", node -> node.getStatusBuilder().setAddress(address));
             mark();
         }
@@ -112,9 +103,39 @@ class AssignmentFeedTest {
         var messages = take();
 
         assertThat(messages).hasSize(1);
-        assertThat(messages.getFirst().getChangesList()).hasSize(4);
-        assertThat(agent.get(ItemKey.peer(FRONT, "node2")).getPeer().getUnderlayAddress())
-                .isEqualTo("192.168.9.49");
+        assertThat(messages.getFirst().getChangesList()).hasSizeLessThan(2 * agent.size());
+        assertThat(agent).isEqualTo(AssignmentSets.of(cluster.state(), "node1"));
+    }
+
+    @Test
+    void aFurtherTaskComesWithoutWhatTheNodeHasAlready() {
+        var task =
+                Cluster3.webTask("web3", 3, "node1").toBuilder().clearNetworks().build();
+        cluster.create(task);
+        cluster.delete(Kind.KIND_TASK, "web1");
+
+        assertThat(take().getFirst().getChangesList())
+                .extracting(change -> change.hasSet()
+                        ? "+" + ItemKey.of(change.getSet()).id()
+                        : "-" + change.getRemove().getId())
+                .containsExactlyInAnyOrder("+web3", "-web1", "-" + FRONT + "/web1", "-" + INGRESS + "/web1");
+    }
+
+    @Test
+    void aNodeThatServesNoPortsHearsNothingOfPublishedTasks() {
+        cluster.node("node3", node -> node.getDescriptionBuilder().putEngineLabels(IngressLabel.KEY, "false"));
+        mark();
+        assertThat(AssignmentSets.of(cluster.state(), "node3").values())
+                .extracting(Assignment::getItemCase)
+                .containsOnly(Assignment.ItemCase.NETWORK, Assignment.ItemCase.PEER);
+
+        cluster.task("web2", task -> task.setStatus(Cluster3.status(TaskState.TASK_FAILED)));
+        assertThat(TableChanges.of(updates.poll().orElseThrow()).concerned(cluster.state()))
+                .containsOnly("node1", "node2");
+
+        cluster.node(
+                "node3", node -> node.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.KEY, "true"));
+        assertThat(AssignmentSets.of(cluster.state(), "node3")).containsKey(ItemKey.service(INGRESS, "0web"));
     }
 
     @Test
@@ -194,14 +215,14 @@ class AssignmentFeedTest {
     /** After a change of leader all nodes connect at the same time, and the state changes with each. */
     @Test
     void aNetworksTableIsMadeOnceForAllNodesAndStates() {
-        var made = tables.of(INGRESS);
+        var made = tables.of(TableId.whole(INGRESS));
         cluster.node("node3", node -> node.getStatusBuilder().setMessage("is back"));
         mark();
-        assertThat(tables.of(INGRESS)).isSameAs(made);
+        assertThat(tables.of(TableId.whole(INGRESS))).isSameAs(made);
 
         cluster.task("web2", task -> task.setStatus(Cluster3.status(TaskState.TASK_FAILED)));
         mark();
-        var shared = tables.of(INGRESS);
+        var shared = tables.of(TableId.whole(INGRESS));
         assertThat(shared.rows()).hasSize(made.rows().size() - 1);
         shared.rows()
                 .forEach(
@@ -261,13 +282,17 @@ class AssignmentFeedTest {
                     var update = random.nextInt(5) == 0 ? tooMuch(polled) : polled;
                     var changes = TableChanges.of(update);
                     tables = tables.after(update, changes);
-                    var concerned = changes.everything() ? others.keySet() : changes.concerned(update.after());
+                    var concerned = changes.concerned(update.after());
                     others.forEach((nodeId, other) -> {
                         if (concerned.contains(nodeId)) {
                             other.mark(tables, changes);
                         }
                     });
-                    for (var network : List.of(INGRESS, FRONT, BACK)) {
+                    for (var network : List.of(
+                            TableId.whole(INGRESS),
+                            new TableId(INGRESS, true),
+                            TableId.whole(FRONT),
+                            TableId.whole(BACK))) {
                         assertThat(tables.of(network).rows())
                                 .as("seed %d, table of %s", seed, network)
                                 .isEqualTo(new NetworkTables(update.after())
@@ -291,12 +316,12 @@ class AssignmentFeedTest {
     }
 
     private static ClusterStates.Update tooMuch(ClusterStates.Update update) {
-        return new ClusterStates.Update(update.before(), update.after(), Touched.EVERYTHING);
+        return new ClusterStates.Update(update.before(), update.after(), Touched.EVERYTHING).listed();
     }
 
     private void randomChange(Random random, int step) {
         var nodeId = "node" + (1 + random.nextInt(3));
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(9)) {
             case 0 -> {
                 int slot = 1 + random.nextInt(9);
                 var task = random.nextBoolean()
@@ -326,6 +351,12 @@ class AssignmentFeedTest {
                         node.addAttachments(Cluster3.attachment(network, "10.0.9." + random.nextInt(200) + "/24"));
                     }
                 });
+            case 7 ->
+                cluster.node(
+                        nodeId,
+                        node -> node.getSpecBuilder()
+                                .getAnnotationsBuilder()
+                                .putLabels(IngressLabel.KEY, String.valueOf(random.nextBoolean())));
             default ->
                 cluster.service(
                         "0web",

@@ -3,16 +3,22 @@ package dev.muster.manager.dispatcher;
 import dev.muster.api.Assignment;
 import dev.muster.manager.state.ClusterState;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Computes a node's complete assignments from the state. The increments lead to the same result. Pure. */
 final class AssignmentSets {
     private AssignmentSets() {}
 
     static SortedMap<ItemKey, Assignment> of(ClusterState state, String nodeId) {
-        var nodeItems = NodeItems.of(state, nodeId);
-        var all = new TreeMap<>(nodeItems);
-        NodeItems.networks(nodeItems.keySet()).forEach(networkId -> all.putAll(NetworkItems.table(state, networkId)));
+        var all = NodeItems.networks(state, nodeId);
+        for (var task : state.tasksByNode(nodeId).values()) {
+            if (NodeItems.visible(task)) {
+                all.put(
+                        ItemKey.task(task.getId()),
+                        Assignment.newBuilder().setTask(task).build());
+                all.putAll(NodeItems.neededBy(state, task));
+            }
+        }
+        TableId.of(state, nodeId).forEach(table -> all.putAll(table.rows(state)));
         return all;
     }
 }

@@ -191,7 +191,7 @@ class DispatcherEndpointTest {
         agent.takeUntil(() -> agent.has.containsKey(ItemKey.task("web3")));
         agent.report("web3", TaskState.TASK_RUNNING);
         agent.takeUntil(() -> agent.has
-                .get(ItemKey.endpoint(Cluster3.INGRESS, "web3"))
+                .getOrDefault(ItemKey.endpoint(Cluster3.INGRESS, "web3"), Assignment.getDefaultInstance())
                 .getEndpoint()
                 .getServing());
 

@@ -325,10 +325,11 @@ class DispatcherTest {
         var other = fixture.agent("node3");
         fixture.pass(Duration.ofSeconds(1));
 
-        cluster.task("db1", task -> task.getStatusBuilder().setMessage("goes on"));
+        cluster.task("db1", task -> task.setStatus(Cluster3.status(TaskState.TASK_FAILED)));
         dispatcher.passUpdates();
         long version = cluster.state().version();
         concerned.take();
+        concerned.acknowledge();
         assertThat(concerned.feed.confirmed(version)).isTrue();
         assertThat(other.feed.confirmed(version)).isFalse();
 

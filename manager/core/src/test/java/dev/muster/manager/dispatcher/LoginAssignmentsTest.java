@@ -9,6 +9,7 @@ import dev.muster.api.LoginStatus;
 import dev.muster.api.TaskState;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class LoginAssignmentsTest {
 
     private List<String> holders(String registry) {
         return Stream.of("node1", "node2", "node3")
-                .filter(node -> NodeItems.of(cluster.state(), node).containsKey(ItemKey.login(registry)))
+                .filter(node -> AssignmentSets.of(cluster.state(), node).containsKey(ItemKey.login(registry)))
                 .toList();
     }
 
@@ -74,8 +75,8 @@ class LoginAssignmentsTest {
     private List<String> concerned(Runnable change) {
         try (var subscription = cluster.log.states().subscribe()) {
             change.run();
-            return List.copyOf(
-                    TableChanges.of(subscription.poll().orElseThrow()).nodes());
+            return List.copyOf(new TreeSet<>(
+                    NodeChanges.of(subscription.poll().orElseThrow()).tasks().keySet()));
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.NetworkEndpoint;
-import dev.muster.manager.dispatcher.TableChanges.ItemChange;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -29,11 +28,11 @@ class NetworkTableTest {
             for (int i = 0; i < changes; i++) {
                 int number = random.nextInt(ROWS + 500);
                 var key = key(number);
-                var before = Optional.ofNullable(expected.get(key));
                 var after =
                         random.nextInt(3) == 0 ? Optional.<Assignment>empty() : Optional.of(item(number, "new" + i));
                 after.ifPresentOrElse(item -> expected.put(key, item), () -> expected.remove(key));
-                table = table.with(Map.of(key, new ItemChange(before, after)));
+                table = table.with(
+                        Map.of(key, after.map(AssignmentMessages::set).orElse(AssignmentMessages.remove(key))));
             }
         }
         assertThat(received(table)).isEqualTo(expected);
@@ -43,7 +42,7 @@ class NetworkTableTest {
     void aChangeLeavesTheMessagesAsTheyAre() {
         var table = NetworkTable.of(items());
         var made = table.messages();
-        var next = table.with(Map.of(key(7), new ItemChange(Optional.of(item(7, "")), Optional.empty())));
+        var next = table.with(Map.of(key(7), AssignmentMessages.remove(key(7))));
 
         assertThat(next.messages()).hasSize(made.size() + 1);
         for (int i = 0; i < made.size(); i++) {

@@ -3,12 +3,12 @@ package dev.muster.manager.dispatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Assignment;
+import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkPeer;
 import dev.muster.api.table.KnownTables;
 import dev.muster.api.table.TablePart;
-import dev.muster.manager.dispatcher.TableChanges.ItemChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,17 +80,16 @@ class TablePartsTest {
     }
 
     private static NetworkTable changed(NetworkTable table, SplittableRandom random, int times) {
-        var changes = new TreeMap<ItemKey, ItemChange>();
+        var changes = new TreeMap<ItemKey, AssignmentChange>();
         for (int i = 0; i < times; i++) {
             var id = "id" + random.nextInt(IDS);
             boolean peer = random.nextInt(4) == 0;
             var key = peer ? ItemKey.peer("net", id) : ItemKey.endpoint("net", id);
-            var before = Optional.ofNullable(table.rows().get(key)).map(change -> change.getSet());
             var value = "10.0.0." + random.nextInt(250) + "/24";
             var after = random.nextInt(3) == 0
                     ? Optional.<Assignment>empty()
                     : Optional.of(peer ? peer(id, value) : endpoint(id, value));
-            changes.put(key, new ItemChange(before, after));
+            changes.put(key, after.map(AssignmentMessages::set).orElse(AssignmentMessages.remove(key)));
         }
         return table.with(changes);
     }

@@ -3,6 +3,7 @@ package dev.muster.manager.control.node;
 import dev.muster.api.Cluster;
 import dev.muster.api.GetNodeRequest;
 import dev.muster.api.GetNodeResponse;
+import dev.muster.api.IngressLabel;
 import dev.muster.api.LetterCase;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListNodesResponse;
@@ -112,6 +113,9 @@ public final class Nodes {
                 throw ControlFailure.invalid("a node label needs a name");
             }
         }
+        IngressLabel.problem(spec.getAnnotations().getLabelsMap()).ifPresent(problem -> {
+            throw ControlFailure.invalid(problem);
+        });
         switch (spec.getAvailability()) {
             case AVAILABILITY_ACTIVE, AVAILABILITY_PAUSE, AVAILABILITY_DRAIN -> {}
             case UNRECOGNIZED -> throw ControlFailure.invalid("invalid Availability");

@@ -35,6 +35,15 @@ class NodesTest {
     }
 
     @Test
+    void theIngressLabelIsTrueOrFalse() {
+        var request = UpdateNodeRequest.newBuilder().setId("w1").setVersion(node("w1").getMeta().getVersion()).setSpec(node("w1").getSpec());
+        request.getSpecBuilder().getAnnotationsBuilder().putLabels("muster.ingress", "no");
+
+        assertThatThrownBy(() -> control.nodes().update(request.build()))
+                .hasMessage("the label muster.ingress must be true or false, not \"no\"");
+    }
+
+    @Test
     void labelsAvailabilityAndRoleOfNodesChange() {
         var spec = node("w1").getSpec().toBuilder().setAvailability(Availability.AVAILABILITY_DRAIN);
         spec.getAnnotationsBuilder().putLabels("type", "database");

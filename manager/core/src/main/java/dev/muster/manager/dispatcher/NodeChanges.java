@@ -1,0 +1,87 @@
+package dev.muster.manager.dispatcher;
+
+import dev.muster.api.Node;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.Task;
+import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.ObjectKey;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Which {@link NodeItems} may differ after one step of the state. Most reports of agents change none. Immutable.
+ *
+ * @param tasks by node, the tasks that may differ or need other items
+ * @param networks the nodes whose networks may differ
+ */
+record NodeChanges(Map<String, Set<String>> tasks, Set<String> networks) {
+    static NodeChanges of(ClusterStates.Update update) {
+        var before = update.before();
+        var after = update.after();
+        var changes = new NodeChanges(new HashMap<>(), new HashSet<>());
+        for (var key : update.touched().keys()) {
+            var id = key.id();
+            switch (key.kind()) {
+                case KIND_TASK -> changes.compare(before.task(id), after.task(id));
+                case KIND_SECRET, KIND_CONFIG -> tasksUsing(after, key).forEach(changes::add);
+                case KIND_REGISTRY -> {
+                    if (!NodeItems.login(before, id).equals(NodeItems.login(after, id))) {
+                        tasksUsing(after, key).forEach(changes::add);
+                    }
+                }
+                case KIND_NODE -> {
+                    if (!before.node(id)
+                                    .map(Node::getAttachmentsList)
+                                    .equals(after.node(id).map(Node::getAttachmentsList))
+                            || servesPorts(before, id) != servesPorts(after, id)) {
+                        changes.networks.add(id);
+                    }
+                }
+                case KIND_NETWORK -> {
+                    if (!before.network(id)
+                            .map(NodeItems::forAgents)
+                            .equals(after.network(id).map(NodeItems::forAgents))) {
+                        changes.networks.addAll(after.nodesIn(id).keySet());
+                    }
+                }
+                default -> {}
+            }
+        }
+        return changes;
+    }
+
+    private void compare(Optional<Task> before, Optional<Task> after) {
+        var was = before.filter(NodeItems::visible);
+        var is = after.filter(NodeItems::visible);
+        if (was.isEmpty()
+                || is.isEmpty()
+                || TaskStates.ended(was.get()) != TaskStates.ended(is.get())
+                || !NodeItems.same(was.get(), is.get())) {
+            was.ifPresent(this::add);
+            is.ifPresent(this::add);
+        }
+    }
+
+    private void add(Task task) {
+        if (!task.getNodeId().isEmpty()) {
+            tasks.computeIfAbsent(task.getNodeId(), _ -> new HashSet<>()).add(task.getId());
+        }
+    }
+
+    private static boolean servesPorts(ClusterState state, String nodeId) {
+        return state.selections().ingressNodes().containsKey(nodeId);
+    }
+
+    private static Stream<Task> tasksUsing(ClusterState state, ObjectKey used) {
+        return state.revisionsUsing(used).values().stream()
+                .map(ServiceRevision::getServiceId)
+                .distinct()
+                .flatMap(serviceId -> state.tasksByService(serviceId).stream());
+    }
+}
