@@ -96,12 +96,24 @@ final class Candidates {
             case "node.hostname" ->
                 Optional.of(state.nodesCalled(constraint.value()).values());
             case "node.id" -> state.node(constraint.value()).map(List::of);
-            default -> Optional.empty();
+            default -> labelled(constraint.key(), constraint.value());
         };
     }
 
-    private static boolean excludesFamily(Constraints constraints, Node member) {
+    /** A node without the label has the empty value. */
+    private Optional<Collection<Node>> labelled(String key, String value) {
+        return value.isEmpty() || !state.nodeLabels().identifies(key)
+                ? Optional.empty()
+                : Optional.of(state.nodeLabels().nodesWith(key, value).stream()
+                        .flatMap(id -> state.node(id).stream())
+                        .toList());
+    }
+
+    private boolean excludesFamily(Constraints constraints, Node member) {
         return !NodeEligibility.takesTasks(member)
-                || constraints.all().stream().anyMatch(one -> !one.asksForIdentity() && !one.matches(member));
+                || constraints.all().stream()
+                        .anyMatch(one -> !one.asksForIdentity()
+                                && !state.nodeLabels().identifies(one.key())
+                                && !one.matches(member));
     }
 }

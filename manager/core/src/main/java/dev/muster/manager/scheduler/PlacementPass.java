@@ -259,9 +259,12 @@ final class PlacementPass {
         var remembering =
                 state.taskQueries().tasksWithFailures(group.revision().getId()).values();
         var failing = remembering.isEmpty() ? Set.<String>of() : FailureHistory.failing(remembering, now);
+        // The best nodes may stand anywhere in their family if a network fills up, so that only its own nodes pass, or
+        // if a family has several branches.
+        boolean emptiestAreBest = addresses.enoughFor(tasks, group.networks())
+                && descriptors.stream().noneMatch(state.nodeLabels()::identifies);
         var passing = candidates.shortlist(
-                // Once a network is full only its own nodes pass, and these may stand anywhere in the order.
-                addresses.enoughFor(tasks, group.networks()) ? tasks : Integer.MAX_VALUE,
+                emptiestAreBest ? tasks : Integer.MAX_VALUE,
                 Constraints.of(group.revision().getTask().getPlacement().getConstraintsList()),
                 candidate -> passes(filters, candidate, Optional.empty()),
                 candidate -> candidate.activeOf(group.serviceId()) == 0

@@ -96,7 +96,7 @@ public final class ClusterState {
 
     /** The nodes with this hostname, ignoring case, by id. */
     public SortedMap<String, Node> nodesCalled(String hostname) {
-        return indexes.nodes().byHostname().at(NodeIndex.hostnameKey(hostname));
+        return indexes.nodes().byHostname().at(NodeIndex.caseKey(hostname));
     }
 
     /** The nodes that others reach at this address, by id. */
@@ -110,11 +110,15 @@ public final class ClusterState {
     }
 
     /**
-     * Ids of nodes in groups with the same state, availability, role, platform and labels: those with fewer active
-     * tasks first.
+     * Ids of nodes in groups with the same state, availability, role, platform and labels, apart from labels that
+     * {@linkplain NodeLabels#identifies identify} nodes: those with fewer active tasks first.
      */
     public List<Collection<String>> nodeFamilies() {
         return indexes.ranking().nodeIds();
+    }
+
+    public NodeLabels nodeLabels() {
+        return indexes.ranking().labels();
     }
 
     public Selections selections() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param managers nodes that have a manager's status
  * @param byNetwork nodes that have an address in a network
- * @param byHostname nodes by the {@link #hostnameKey} of their hostnames
+ * @param byHostname nodes by the {@link #caseKey} of their hostnames
  * @param byAddress nodes by the address at which others reach them
  * @param byIp the same by number, for IPv4 addresses
  * @param byVolume ids of nodes by the volumes with content that they have
@@ -81,15 +81,15 @@ record NodeIndex(
     }
 
     private static @Nullable String hostname(@Nullable Node node) {
-        return node == null ? null : hostnameKey(node.getDescription().getHostname());
+        return node == null ? null : caseKey(node.getDescription().getHostname());
     }
 
     /**
      * A key that is the same for all names that {@link String#equalsIgnoreCase} treats as equal, as placement
      * constraints do.
      */
-    static String hostnameKey(String hostname) {
-        return hostname.codePoints()
+    static String caseKey(String name) {
+        return name.codePoints()
                 .map(Character::toUpperCase)
                 .map(Character::toLowerCase)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

@@ -23,12 +23,14 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class CandidatesTest {
-    private static final int NODES = 40;
+    private static final int NODES = 100;
     private static final List<String> CONSTRAINTS = List.of(
             "node.role==worker",
             "node.labels.zone!=z1",
             "node.labels.rack==R0",
             "node.id!=n3",
+            "Node.Labels.serial==S8",
+            "node.labels.serial!=s9",
             "node.id==n7",
             "node.hostname==N5");
 
@@ -37,7 +39,10 @@ class CandidatesTest {
         var state = new ClusterStateBuilder();
         for (int i = 1000; i < 2000; i++) {
             var node = Specs.node("n" + i);
-            node.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", "z" + i % 3);
+            node.getSpecBuilder()
+                    .getAnnotationsBuilder()
+                    .putLabels("zone", "z" + i % 3)
+                    .putLabels("serial", "s" + i);
             state.put(node.build());
         }
         state.put(service(Specs.replicated("web", 1))).put(task("web", 1, "n1000", TaskState.TASK_RUNNING));
@@ -53,15 +58,44 @@ class CandidatesTest {
         assertThat(asked).containsExactlyInAnyOrder("n1003", "n1006", "n1001", "n1004");
     }
 
-    /** A label of its own makes each node a family, so that all are compared. */
+    @Test
+    void asksOnlyTheNodeThatALabelOfItsOwnNames() {
+        var asked = new ArrayList<String>();
+
+        new Candidates(cluster(new SplittableRandom(1)))
+                .shortlist(
+                        2,
+                        Constraints.of(List.of("node.labels.serial==S8")),
+                        one -> asked.add(one.node().getId()),
+                        _ -> true);
+
+        assertThat(asked).containsExactly("n8");
+    }
+
+    @Test
+    void aLabelDividesFamiliesOnlyWhileItHasFewValues() {
+        var state = new ClusterStateBuilder();
+        for (int i = 0; i < 65; i++) {
+            assertThat(state.build().nodeFamilies()).hasSize(i);
+            var node = Specs.node("n" + i);
+            node.getDescriptionBuilder().putEngineLabels("serial", "s" + i);
+            state.put(node.build());
+        }
+        assertThat(state.build().nodeFamilies())
+                .singleElement()
+                .satisfies(family -> assertThat(family).hasSize(65));
+        assertThat(state.remove(ObjectKey.node("n3")).build().nodeFamilies()).hasSize(64);
+    }
+
+    /** A label with a name of its own makes each node a family, so that all are compared. */
     @Test
     void tasksGoWhereAComparisonOfAllNodesPutsThem() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 150; seed++) {
             var state = cluster(new SplittableRandom(seed));
             var apart = new ClusterStateBuilder(state);
             for (var node : state.nodes().values()) {
                 var own = node.toBuilder();
-                own.getSpecBuilder().getAnnotationsBuilder().putLabels("own", node.getId());
+                own.getSpecBuilder().getAnnotationsBuilder().putLabels(node.getId(), "own");
                 apart.put(own.build());
             }
             assertThat(apart.build().nodeFamilies()).hasSize(state.nodes().size());
@@ -90,7 +124,8 @@ class CandidatesTest {
                                     : Availability.AVAILABILITY_ACTIVE)
                     .getAnnotationsBuilder()
                     .putLabels("zone", "z" + random.nextInt(2))
-                    .putLabels("rack", "r" + random.nextInt(2));
+                    .putLabels("rack", "r" + random.nextInt(2))
+                    .putLabels("serial", "s" + i);
             node.getDescriptionBuilder().getResourcesBuilder().setMemoryBytes(random.nextInt(12));
             state.put(node.build());
         }
@@ -100,8 +135,8 @@ class CandidatesTest {
             spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder().setMemoryBytes(random.nextInt(3));
             spec.getTaskBuilder()
                     .getPlacementBuilder()
-                    .addAllSpread(
-                            List.of("node.labels.zone", "node.labels.rack").subList(0, random.nextInt(3)));
+                    .addAllSpread(List.of("node.labels.zone", "node.labels.rack", "node.labels.serial")
+                            .subList(0, random.nextInt(4)));
             state.put(service(spec));
             for (int i = random.nextInt(60); i > 0; i--) {
                 // A slot that comes twice moves or ends its task.

@@ -36,7 +36,10 @@ class NodesTest {
 
     @Test
     void theIngressLabelIsTrueOrFalse() {
-        var request = UpdateNodeRequest.newBuilder().setId("w1").setVersion(node("w1").getMeta().getVersion()).setSpec(node("w1").getSpec());
+        var request = UpdateNodeRequest.newBuilder()
+                .setId("w1")
+                .setVersion(node("w1").getMeta().getVersion())
+                .setSpec(node("w1").getSpec());
         request.getSpecBuilder().getAnnotationsBuilder().putLabels("muster.ingress", "no");
 
         assertThatThrownBy(() -> control.nodes().update(request.build()))

@@ -109,7 +109,8 @@ public final class LargeCluster {
         node.getSpecBuilder()
                 .getAnnotationsBuilder()
                 .putLabels("zone", "z" + number % 5)
-                .putLabels("rack", "r" + number % 50);
+                .putLabels("rack", "r" + number % 50)
+                .putLabels("serial", "s" + number);
         node.getStatusBuilder().setAddress(address(number));
         return node.build();
     }
