@@ -5,19 +5,36 @@
 
 daemon_cache=$results/musterd.aot
 
-# The heap must have room for the cache's objects. These daemons end before the optimizing compiler would pay off.
-cached_daemon="-Xms64m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:AOTMode=on -XX:AOTCache=$daemon_cache"
+# These daemons end before the optimizing compiler or a concurrent collector would pay off. The heap must have room for the
+# cache's objects.
+short_lived="-XX:+UseSerialGC -Xms96m -Xmn48m -XX:TieredStopAtLevel=1"
+cached_daemon="$short_lived -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:AOTMode=on -XX:AOTCache=$daemon_cache"
 
-# Records which classes one daemon loads while it does the usual things.
+# form_pair DIR LEADER FOLLOWER: a new swarm of these two hosts.
+form_pair() {
+    local join
+    "$deploy/cluster.sh" exec --dir "$1" "$2" docker swarm init &&
+        join=$("$deploy/cluster.sh" exec --dir "$1" "$2" docker swarm join-token manager | grep -o -- '--token .*') &&
+        "$deploy/cluster.sh" exec --dir "$1" "$3" sh -c "docker swarm join $join"
+}
+
+# Records which classes the daemon of host 1 loads while it does the usual things, first as a follower, then as the leader.
 record_daemon() {
-    MUSTERD_JAVA_OPTS="-XX:AOTMode=record -XX:AOTConfiguration=$1/classes" "$deploy/cluster.sh" up --dir "$1" --workers 0 &&
+    "$deploy/cluster.sh" up --dir "$1" --bare --managers 2 --workers 0 &&
+        MUSTERD_JAVA_OPTS="$short_lived -XX:AOTMode=record -XX:AOTConfiguration=$1/classes" "$deploy/cluster.sh" start --dir "$1" 1 &&
+        MUSTERD_JAVA_OPTS=$short_lived "$deploy/cluster.sh" start --dir "$1" 2 &&
+        form_pair "$1" 2 1 &&
+        "$deploy/cluster.sh" exec --dir "$1" 1 sh -ec 'docker network create -d overlay back; docker swarm leave --force' &&
+        "$deploy/cluster.sh" exec --dir "$1" 2 docker swarm leave --force &&
+        form_pair "$1" 1 2 &&
         "$deploy/cluster.sh" exec --dir "$1" 1 sh -ec '
             muster network create front
             echo x | docker secret create key -
-            muster service create -q --name web --network front --secret key -p 80:80 nginx:alpine
+            muster service create -q --name web --mode global --network front --secret key -p 80:80 nginx:alpine
             muster service logs web && muster exec web true && docker service ps web && docker node ls && docker info
             docker run --rm busybox true
-            docker service rm web' >/dev/null &&
+            curl -fs http://localhost:9323/metrics
+            docker service rm web' &&
         "$deploy/cluster.sh" stop --dir "$1" 1
 }
 
@@ -25,10 +42,10 @@ build_daemon_cache() {
     local dir status=0
     step "the daemons' class cache"
     dir=$(mktemp -d /tmp/muster-cache.XXXX)
-    record_daemon "$dir" || status=$?
+    record_daemon "$dir" >/dev/null || status=$?
     "$deploy/cluster.sh" down --dir "$dir"
     if [ "$status" -ne 0 ] ||
-        ! MUSTERD_JAVA_OPTS="-XX:AOTMode=create -XX:AOTConfiguration=$dir/classes -XX:AOTCache=$daemon_cache" \
+        ! MUSTERD_JAVA_OPTS="$short_lived -XX:AOTMode=create -XX:AOTConfiguration=$dir/classes -XX:AOTCache=$daemon_cache" \
             "$deploy/bin/musterd" >"$results/daemon-cache.log"; then
         rm -f "$daemon_cache"
         say "the daemons' class cache could not be made; the tests run without it, and take longer"
