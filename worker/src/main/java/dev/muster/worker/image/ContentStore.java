@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -32,7 +33,14 @@ import java.util.function.LongConsumer;
 final class ContentStore {
 
     private static final String REF_PREFIX = "muster-";
-    private static final int CHUNK_BYTES = 1 << 20;
+
+    /** With its header, a message fits one of Netty's pooled buffers. */
+    private static final int CHUNK_BYTES = 250 << 10;
+
+    /** The messages on their way: the next bytes are decrypted while containerd hashes and writes these. */
+    private static final int MAX_UNANSWERED = 4;
+
+    private static final int PROGRESS_BYTES = 1 << 20;
     private static final int SMALL_LIMIT_BYTES = 8 << 20;
 
     /** The timeout for writing one whole blob of any size. */
@@ -145,14 +153,16 @@ final class ContentStore {
                                 .build()));
     }
 
-    /** Writes one blob. Requests and responses alternate, so the stream needs no other flow control. */
+    /** Writes one blob. containerd answers each request, and few are unanswered, so the stream needs no other flow control. */
     final class Writer implements StreamObserver<WriteContentResponse>, AutoCloseable {
 
         private final String digest;
         private final long size;
-        private final BlockingQueue<Object> answers = new ArrayBlockingQueue<>(4);
+        private final BlockingQueue<Object> answers = new ArrayBlockingQueue<>(MAX_UNANSWERED + 1);
         private @org.jspecify.annotations.Nullable StreamObserver<WriteContentRequest> requests;
+        private int unanswered;
         private long offset;
+        private long reported;
         private boolean complete;
 
         private Writer(String digest, long size) {
@@ -166,7 +176,8 @@ final class ContentStore {
         }
 
         private void begin() throws InterruptedException {
-            send(request(WriteAction.STAT)).ifPresent(answer -> offset = answer.getOffset());
+            send(request(WriteAction.STAT));
+            receive().ifPresent(answer -> offset = answer.getOffset());
         }
 
         private WriteContentRequest.Builder request(WriteAction action) {
@@ -177,12 +188,19 @@ final class ContentStore {
                     .setExpected(digest);
         }
 
-        /** Empty if another writer has already stored the blob. */
-        private Optional<WriteContentResponse> send(WriteContentRequest.Builder request) throws InterruptedException {
+        private void send(WriteContentRequest.Builder request) {
+            if (!complete) {
+                Objects.requireNonNull(requests).onNext(request.build());
+                unanswered++;
+            }
+        }
+
+        /** The answer to the oldest request. Empty if another writer has already stored the blob. */
+        private Optional<WriteContentResponse> receive() throws InterruptedException {
             if (complete) {
                 return Optional.empty();
             }
-            java.util.Objects.requireNonNull(requests).onNext(request.build());
+            unanswered--;
             Object answer = answers.poll(ANSWER_LIMIT.toSeconds(), TimeUnit.SECONDS);
             return switch (answer) {
                 case null ->
@@ -205,28 +223,26 @@ final class ContentStore {
          * refused. If the stream breaks, the bytes received so far are kept.
          */
         void append(InputStream in, LongConsumer progress) throws IOException, InterruptedException {
-            byte[] chunk = new byte[CHUNK_BYTES];
+            byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, size + 1)];
             int filled = 0;
-            while (!complete) {
-                int count;
+            for (int count = 0; count >= 0 && !complete; ) {
                 try {
-                    count = in.read(chunk, filled, CHUNK_BYTES - filled);
+                    count = in.read(chunk, filled, chunk.length - filled);
                 } catch (IOException e) {
-                    append(chunk, filled, progress);
+                    write(chunk, filled);
+                    awaitWrites(0, progress);
                     throw e;
                 }
                 filled += Math.max(0, count);
-                if (count < 0 || filled == CHUNK_BYTES) {
-                    append(chunk, filled, progress);
+                if (count < 0 || filled == chunk.length) {
+                    write(chunk, filled);
+                    awaitWrites(count < 0 ? 0 : MAX_UNANSWERED - 1, progress);
                     filled = 0;
-                }
-                if (count < 0) {
-                    return;
                 }
             }
         }
 
-        private void append(byte[] chunk, int length, LongConsumer progress) throws InterruptedException {
+        private void write(byte[] chunk, int length) {
             if (length == 0) {
                 return;
             }
@@ -234,11 +250,17 @@ final class ContentStore {
                 throw new ImageFailure(
                         ImageFailure.Kind.CORRUPT, "blob " + digest + " is longer than its manifest says");
             }
-            WriteContentRequest.Builder request =
-                    request(WriteAction.WRITE).setOffset(offset).setData(ByteString.copyFrom(chunk, 0, length));
-            if (send(request).isPresent()) {
-                offset += length;
-                progress.accept(offset);
+            send(request(WriteAction.WRITE).setOffset(offset).setData(ByteString.copyFrom(chunk, 0, length)));
+            offset += length;
+        }
+
+        private void awaitWrites(int left, LongConsumer progress) throws InterruptedException {
+            while (unanswered > left && !complete) {
+                long written = receive().map(WriteContentResponse::getOffset).orElse(size);
+                if (unanswered == 0 || written - reported >= PROGRESS_BYTES) {
+                    reported = written;
+                    progress.accept(written);
+                }
             }
         }
 
@@ -246,6 +268,7 @@ final class ContentStore {
         void commit(Map<String, String> labels) throws InterruptedException {
             try {
                 send(request(WriteAction.COMMIT).setOffset(offset).putAllLabels(labels));
+                receive();
                 complete = true;
             } catch (RuntimeFailure e) {
                 if (e.kind() == RuntimeFailure.Kind.INVALID) {
