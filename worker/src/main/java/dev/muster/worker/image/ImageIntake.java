@@ -6,17 +6,16 @@ import dev.muster.worker.image.PullProgress.Phase;
 import dev.muster.worker.image.RegistryRepository.Document;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -82,44 +81,57 @@ final class ImageIntake {
                         + "; constrain the service to nodes of such a platform");
     }
 
-    /** Fetches all missing layers in parallel, and unpacks each as soon as it and those below it have arrived. */
+    /** Gives each missing layer a thread. The first failure ends them all. */
     private void takeLayers(StoredImage image, Source source, boolean whole, String lease, PullProgress progress)
             throws InterruptedException {
         List<Descriptor> all = image.manifest().layers();
         int unpacked = layers.unpacked(image.diffIds());
+        List<Integer> missing = new ArrayList<>();
+        for (int index = 0; index < all.size(); index++) {
+            Descriptor layer = all.get(index);
+            if (index < unpacked && (!whole || store.claim(layer.digest(), lease))) {
+                progress.layer(layer.digest(), Phase.PRESENT, layer.size(), layer.size());
+            } else {
+                missing.add(index);
+            }
+        }
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
-                SortedMap<Integer, Future<?>> fetches = new TreeMap<>();
-                for (int index = 0; index < all.size(); index++) {
+                var results = new ExecutorCompletionService<>(threads);
+                LayerTurn below = null;
+                for (int index : missing) {
                     Descriptor layer = all.get(index);
-                    if (index < unpacked && (!whole || store.claim(layer.digest(), lease))) {
-                        progress.layer(layer.digest(), Phase.PRESENT, layer.size(), layer.size());
-                    } else {
-                        fetches.put(index, threads.submit(() -> {
-                            fetch(source, layer, lease, progress);
-                            return null;
-                        }));
-                    }
-                }
-                for (var fetched : fetches.entrySet()) {
-                    fetched.getValue().get();
-                    int index = fetched.getKey();
-                    Descriptor layer = all.get(index);
-                    if (index >= unpacked) {
-                        progress.unpacks(1);
-                        try {
-                            layers.unpack(layer, image.diffIds(), index, lease);
-                        } finally {
-                            progress.unpacks(-1);
+                    var turn = new LayerTurn(below, layer.size());
+                    below = turn;
+                    results.submit(() -> {
+                        turn.awaitDownload();
+                        fetch(source, layer, lease, progress);
+                        turn.awaitUnpack();
+                        if (index >= unpacked) {
+                            unpack(image, index, lease, progress);
                         }
-                    }
-                    progress.layer(layer.digest(), Phase.UNPACKED, layer.size(), layer.size());
+                        progress.layer(layer.digest(), Phase.UNPACKED, layer.size(), layer.size());
+                        turn.unpacked();
+                        return layer;
+                    });
+                }
+                for (int ended = 0; ended < missing.size(); ended++) {
+                    results.take().get();
                 }
             } catch (ExecutionException e) {
                 throw asFailure(e.getCause());
             } finally {
                 threads.shutdownNow();
             }
+        }
+    }
+
+    private void unpack(StoredImage image, int index, String lease, PullProgress progress) throws InterruptedException {
+        progress.unpacks(1);
+        try {
+            layers.unpack(image.manifest().layers().get(index), image.diffIds(), index, lease);
+        } finally {
+            progress.unpacks(-1);
         }
     }
 

@@ -25,6 +25,7 @@ final class LayerStack {
 
     private final ContainerdClient client;
     private final Random random;
+    private final KeyedLocks chains = new KeyedLocks();
 
     LayerStack(ContainerdClient client, Random random) {
         this.client = client;
@@ -51,11 +52,17 @@ final class LayerStack {
                 .isPresent();
     }
 
-    /**
-     * Unpacks layer number {@code index} onto those below it. It is not an error if another caller has unpacked it
-     * meanwhile.
-     */
-    void unpack(Descriptor layer, List<String> diffIds, int index, String lease) {
+    /** Unpacks layer number {@code index} onto those below it. If another caller is doing that, waits for it instead. */
+    void unpack(Descriptor layer, List<String> diffIds, int index, String lease) throws InterruptedException {
+        String chainId = Digests.chainId(diffIds, index + 1);
+        try (var _ = chains.lock(chainId)) {
+            if (!has(chainId)) {
+                apply(layer, diffIds, index, lease);
+            }
+        }
+    }
+
+    private void apply(Descriptor layer, List<String> diffIds, int index, String lease) {
         String chainId = Digests.chainId(diffIds, index + 1);
         String key = "unpack-" + HexFormat.of().toHexDigits(random.nextLong()) + "-" + chainId;
         try {

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -74,13 +73,6 @@ class ContainerdImagesRealTest {
         Files.writeString(marker.resolve(name), "x".repeat(4000));
         image.layer(marker);
         return image.write("layout");
-    }
-
-    /** Settings without a first attempt by TLS: a scripted registry does not answer one, and it would time out. */
-    private static Path plainHttp(ScriptedRegistry scripted) throws IOException {
-        Path own = Files.createDirectories(temporary.resolve("plain-hosts").resolve(scripted.host()));
-        Files.writeString(own.resolve("hosts.toml"), "server = \"http://" + scripted.host() + "\"");
-        return own.getParent();
     }
 
     private static List<String> phases(List<String> into, Phase... wanted) {
@@ -238,7 +230,7 @@ class ContainerdImagesRealTest {
         Path work = work("silent");
         Path layout = TestImage.small(work).writeSilentIndex("silent");
         try (ScriptedRegistry own = new ScriptedRegistry();
-                ContainerdImages other = containerd.images(plainHttp(own))) {
+                ContainerdImages other = containerd.images(own.plainHttp(temporary))) {
             ImageReference ref = serve(own, layout);
             ImageHandle handle = other.ensure(ref, "", PullProgress.ignored());
             assertThat(handle.config().architecture()).isEqualTo(Architectures.ofThisMachine());
@@ -254,7 +246,7 @@ class ContainerdImagesRealTest {
     void takesABrokenDownloadUpWhereItBroke() throws Exception {
         Path layout = layout("broken", TestImage.busybox(work("broken")));
         try (ScriptedRegistry flaky = new ScriptedRegistry()) {
-            Path hosts = plainHttp(flaky);
+            Path hosts = flaky.plainHttp(temporary);
             byte[] manifest = blob(layout, TestImage.digest(layout));
             for (String reference : List.of("1", TestImage.digest(layout))) {
                 flaky.on(
@@ -278,12 +270,7 @@ class ContainerdImagesRealTest {
     }
 
     private static ImageReference serve(ScriptedRegistry scripted, Path layout) throws IOException {
-        for (String hex :
-                Objects.requireNonNull(layout.resolve("blobs/sha256").toFile().list())) {
-            byte[] bytes = blob(layout, "sha256:" + hex);
-            scripted.on("/v2/app/blobs/sha256:" + hex, ScriptedRegistry.bytes(200, bytes));
-            scripted.on("/v2/app/manifests/sha256:" + hex, ScriptedRegistry.bytes(200, bytes));
-        }
+        scripted.serve(layout);
         return ImageReference.parse(scripted.host() + "/app").withDigest(TestImage.digest(layout));
     }
 
@@ -354,7 +341,7 @@ class ContainerdImagesRealTest {
             image.layer(tree);
         }
         try (ScriptedRegistry own = new ScriptedRegistry();
-                ContainerdImages other = containerd.images(plainHttp(own))) {
+                ContainerdImages other = containerd.images(own.plainHttp(temporary))) {
             ImageHandle handle = other.ensure(serve(own, image.write("many")), "", PullProgress.ignored());
             Path volume = Files.createDirectories(temporary.resolve("many-volume"));
             assertThat(other.copyDirectory(handle, "/many", volume)).isTrue();

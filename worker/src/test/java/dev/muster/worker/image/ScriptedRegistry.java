@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +41,25 @@ final class ScriptedRegistry implements AutoCloseable {
     ScriptedRegistry on(String path, Answer answer) {
         answers.put(path, answer);
         return this;
+    }
+
+    /** Serves all of an OCI layout by digest, as the repository "app". */
+    ScriptedRegistry serve(Path layout) throws IOException {
+        try (var files = Files.newDirectoryStream(layout.resolve("blobs/sha256"))) {
+            for (Path file : files) {
+                Answer answer = bytes(200, Files.readAllBytes(file));
+                on("/v2/app/blobs/sha256:" + file.getFileName(), answer);
+                on("/v2/app/manifests/sha256:" + file.getFileName(), answer);
+            }
+        }
+        return this;
+    }
+
+    /** Writes a certs.d without a first attempt by TLS: this registry does not answer one, and it would time out. */
+    Path plainHttp(Path work) throws IOException {
+        Path own = Files.createDirectories(work.resolve("plain-hosts").resolve(host()));
+        Files.writeString(own.resolve("hosts.toml"), "server = \"http://" + host() + "\"");
+        return own.getParent();
     }
 
     /** "METHOD path?query authorization" of each request so far. */
