@@ -8,10 +8,11 @@
 #       The hosts use the Debian package with its own Java runtime; the package is built if it is missing or old
 #   bench.sh pull [--rounds N] [--dir DIR]
 #       the time to pull and unpack an image of 400 MB over TLS, in turns with ctr on the same containerd; then over a limited link
-#   bench.sh raft [--kills N] [--stops N] [--state MIB] [--dir DIR]
-#       durable changes per second, compared with this disk's own fsync; how long a cluster of three managers has no
-#       leader after the leader is killed (50 times); how long a client waits for a change when the leader is restarted
-#       gracefully (10 times); and how fast a new manager gets a large state (500 MiB) while changes continue
+#   bench.sh raft [--writes SECONDS] [--kills N] [--cuts N] [--stops N] [--load SECONDS] [--state MIB] [--dir DIR]
+#       durable changes per second, compared with this disk's own fsync (2 s for each figure); how long three managers
+#       have no leader after the leader is killed (7 times) or cut off (5 times); how long a client waits for a change
+#       when the leader is restarted gracefully (3 times); the elections under heavy load (20 s); and how fast a new
+#       manager gets a large state (200 MiB) while changes continue. 0 leaves a part out
 #   bench.sh dashboard
 #       processor time and bytes of each page in clusters of 3, 100 and 5,000 nodes, and the cost of 20 users who
 #       watch the overview. All in one process, without root
@@ -122,12 +123,15 @@ number() { case $2 in '' | *[!0-9]* | ????????*) die "$1 needs a number, not '$2
 [ $# -gt 0 ] || usage
 name=$1
 shift
-against=() rounds=5 kills=50 stops=10 state=500 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
+against=() rounds=5 writes=2 kills=7 cuts=5 stops=3 load=20 state=200 nodes='' ingress='' tasks='' services=2000 dir='' build=yes
 while [ $# -gt 0 ]; do
     case $1 in
     --against) against+=("${2:?--against needs SOCKET[=IMAGE]}"); shift ;;
     --rounds) rounds=${2:?--rounds needs a number}; shift ;;
     --stops) stops=${2:?--stops needs a number}; shift ;;
+    --writes) number --writes "${2:-}"; writes=$2; shift ;;
+    --cuts) number --cuts "${2:-}"; cuts=$2; shift ;;
+    --load) number --load "${2:-}"; load=$2; shift ;;
     --kills) kills=${2:?--kills needs a number}; shift ;;
     --state) state=${2:?--state needs a number of MiB}; shift ;;
     --nodes) number --nodes "${2:-}"; nodes=$2; shift ;;
@@ -145,7 +149,7 @@ start | net | soak) shape=(--managers 1 --workers 2) ;;
 pull) shape=(--managers 1 --workers 0 --no-images) ;;
 metrics) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
-raft) shape=(--managers 3 --workers 0) ;;
+raft) shape=(--managers 3 --workers 0 --no-images) ;;
 exec | logs) shape=(--managers 1 --workers 1) ;;
 api)
     shape=(--managers 1 --workers 0 --no-images)

@@ -2,20 +2,25 @@
 # Raft's writes, elections and snapshots. Sourced by bench.sh.
 
 bench_raft() {
-    local scratch
-    scratch=$(mktemp -d "$dir/raft.XXXX")
-    step "log: writers"
-    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
-        -cp "$tree/manager/core/target/test-classes:$(cat "$classpath")" \
-        dev.muster.manager.raft.RaftBench "$scratch" 2>"$scratch.log" || die "the bench failed: $(tail -5 "$scratch.log")"
-    rm -rf "$scratch" "$scratch.log"
+    if [ "$writes" -gt 0 ]; then
+        step "log: writers"
+        log_writers
+    fi
     if [ "$kills" -gt 0 ]; then
         step "elections: $kills kills of the leader"
-        elections
+        elections kill "$kills" "kills of the leader"
+    fi
+    if [ "$cuts" -gt 0 ]; then
+        step "elections: $cuts partitions of the leader"
+        elections partition "$cuts" "partitions of the leader"
     fi
     if [ "$stops" -gt 0 ]; then
         step "hand-overs: $stops stops of the leader"
         handovers
+    fi
+    if [ "$load" -gt 0 ]; then
+        step "false elections: $load s of load"
+        false_elections
     fi
     if [ "$state" -gt 0 ]; then
         step "a new manager, with $state MiB of state"
@@ -23,49 +28,80 @@ bench_raft() {
     fi
 }
 
+log_writers() {
+    local scratch
+    scratch=$(mktemp -d "$dir/raft.XXXX")
+    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
+        -cp "$tree/manager/core/target/test-classes:$(cat "$classpath")" \
+        dev.muster.manager.raft.RaftBench "$scratch" "$writes" 2>"$scratch.log" || die "the bench failed: $(tail -5 "$scratch.log")"
+    rm -rf "$scratch" "$scratch.log"
+}
+
+nodes_at() { curl -sf -m 10 --unix-socket "$dir/node-$1/docker.sock" http://localhost/nodes; }
+
 # leader I: the number of the node that leads, as node I sees it.
-leader() { on "$1" muster node ls --format '{{.Hostname}} {{.ManagerStatus}}' | sed -n 's/^node-\([0-9]*\) Leader$/\1/p'; }
+leader() { nodes_at "$1" | jq -r '.[] | select(.ManagerStatus.Leader) | .Description.Hostname | ltrimstr("node-")'; }
 
 # served I: returns once manager I has answered a linearizable read, which needs a leader; false after a minute.
 served() {
     local end=$((SECONDS + 60))
-    until curl -sf -m 10 -o /dev/null --unix-socket "$dir/node-$1/docker.sock" http://localhost/nodes; do
+    until nodes_at "$1" >/dev/null; do
         [ "$SECONDS" -lt "$end" ] || return 1
         sleep 0.01
     done
 }
 
-reachable_3() { [ "$(on "$1" muster node ls --format '{{.ManagerStatus}}' | grep -cE 'Leader|Reachable')" = 3 ]; }
+reachable_3() { [ "$(nodes_at "$1" | jq 'map(select(.ManagerStatus.Reachability == "reachable")) | length')" = 3 ]; }
 
-# No election starts sooner after a leader has died. A manager that answers sooner has not asked a majority.
-least_election_ms=300
+# Waits for all managers. One that has just come back votes in the next election, so it gets time to connect to the others.
+settle() {
+    local i
+    for i in 1 2 3; do wait_until 60 reachable_3 "$i" || die "node-$i does not see three managers"; done
+    sleep 2
+}
 
+# One line for each leadership so far, oldest first: its term, its node, and when it began.
+leaderships() {
+    local i
+    for i in 1 2 3; do sed -n "s/^\([^ ]*\) .* this manager leads in term \([0-9]*\)$/\2 $i \1/p" "$dir/node-$i/log"; done | sort -n
+}
+
+# The faults print the time at which they happened, in ms: the clock must not include the start of a script.
+fault_kill() {
+    # shellcheck disable=SC2016 # expanded on the host
+    on "$1" bash -c 'read -r pid <"$1" && now=${EPOCHREALTIME/./} && kill -9 "$pid" && echo "${now%???}"' kill "$dir/hosts/node-$1/musterd.pid"
+}
+
+fault_partition() { "$deploy/cluster.sh" partition --dir "$dir" "$1" && date +%s%3N; }
+
+repair_kill() {
+    "$deploy/cluster.sh" kill --dir "$dir" "$1" # the daemon is dead already; this cleans up
+    "$deploy/cluster.sh" start --dir "$dir" "$1" >&2
+}
+
+repair_partition() { "$deploy/cluster.sh" heal --dir "$dir"; }
+
+# elections FAULT COUNT CONTEXT
 elections() {
-    local killed others begin took i asked=1 times=()
-    for i in $(seq "$kills"); do
-        sleep 5 # the manager that was killed last votes in the next election, and is slow just after its start
-        killed=$(leader "$asked") && [ -n "$killed" ] || die "nobody leads before kill $i"
-        others=()
-        for other in 1 2 3; do [ "$other" = "$killed" ] || others+=("$other"); done
-        # The clock runs from the signal on, not from the beginning of the script that sends it.
-        # shellcheck disable=SC2016 # expanded on the host
-        begin=$(on "$killed" bash -c 'date +%s%N && kill -9 "$(cat "$1")"' kill "$dir/hosts/node-$killed/musterd.pid")
+    local i term lost other begin answered began leads=() reads=()
+    for i in $(seq "$2"); do
+        settle
+        read -r term lost _ < <(leaderships | tail -1)
+        begin=$("fault_$1" "$lost")
         # Each job records its own time: bash's wait -n may return immediately, for a job of an earlier round.
-        for other in "${others[@]}"; do served "$other" && date +%s%N & done >"$dir/served"
+        for other in 1 2 3; do [ "$other" = "$lost" ] || { served "$other" && date +%s%3N; } & done >"$dir/served"
         wait
-        [ -s "$dir/served" ] || die "no leader a minute after kill $i"
-        took=$((($(sort -n "$dir/served" | head -1) - begin) / 1000000))
-        [ "$took" -ge "$least_election_ms" ] ||
-            die "a read was served $took ms after kill $i (node-$killed), with no leader: see the logs in $dir"
-        times+=("$took")
-        "$deploy/cluster.sh" kill --dir "$dir" "$killed" # the daemon is dead already; this cleans up
-        "$deploy/cluster.sh" start --dir "$dir" "$killed" >&2
-        wait_until 60 reachable_3 "${others[0]}" || die "node-$killed is not back after kill $i"
-        asked=${others[0]}
+        answered=$(sort -n "$dir/served" | head -1)
+        [ -n "$answered" ] || die "no leader a minute after $1 $i"
+        began=$(leaderships | awk -v term="$term" '$1 > term && !found++ { print $3 }')
+        began=$(date -d "${began:-tomorrow}" +%s%3N)
+        [ "$began" -le "$answered" ] || die "a read was served after $1 $i (node-$lost), before another manager led: see the logs in $dir"
+        leads+=($((began - begin))) reads+=($((answered - begin)))
+        "repair_$1" "$lost"
     done
     rm -f "$dir/served"
-    printf '%s\n' "${times[@]}" |
-        percentiles election ms "$kills kills of the leader, until another manager serves a linearizable read"
+    printf '%s\n' "${leads[@]}" | percentiles "election.$1.leads" ms "$2 $3, until another manager leads"
+    printf '%s\n' "${reads[@]}" | percentiles "election.$1.serves" ms "$2 $3, until another manager serves a linearizable read"
 }
 
 # percentiles NAME UNIT CONTEXT: prints the percentiles of the numbers on standard input.
@@ -76,29 +112,60 @@ percentiles() {
               printf "%s.p90\t%d\t%s\t\n%s.max\t%d\t%s\t\n", name, at(0.9), unit, name, t[NR], unit }'
 }
 
+# writing "I…" COMMAND…: runs the command while clients write through these managers. Prints the longest write in ms, and the
+# number of writes.
+writing() {
+    local i sockets=() input output
+    for i in $1; do sockets+=("$dir/node-$i/muster.sock"); done
+    shift
+    coproc "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+        -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" \
+        dev.muster.bench.BenchMain stall "$(date +%s%N)" "${sockets[@]}"
+    exec {output}<&"${COPROC[0]}"
+    input=${COPROC[1]}
+    read -r _ <&"$output" || die "the writers did not start"
+    "$@" >&2
+    echo stop >&"$input"
+    grep . <&"$output" || die "no write was acknowledged"
+}
+
+restart() {
+    "$deploy/cluster.sh" stop --dir "$dir" "$1"
+    "$deploy/cluster.sh" start --dir "$dir" "$1"
+}
+
 # Clients write through the other managers while the leader is stopped and restarted.
 handovers() {
-    local stopped other others i writer asked waits=()
-    served 1 || die "no leader before the stops"
-    asked=1
-    for i in $(seq "$stops"); do
-        sleep 5 # as before each kill
-        stopped=$(leader "$asked") && [ -n "$stopped" ] || die "nobody leads before stop $i"
-        others=()
-        for other in 1 2 3; do [ "$other" = "$stopped" ] || others+=("$dir/node-$other/muster.sock"); done
-        "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" \
-            dev.muster.bench.BenchMain stall "$$-$i" 12 "${others[@]}" >"$dir/stall" &
-        writer=$!
-        sleep 3
-        "$deploy/cluster.sh" stop --dir "$dir" "$stopped" >&2
-        "$deploy/cluster.sh" start --dir "$dir" "$stopped" >&2
-        wait "$writer" || die "no writes during restart $i"
-        waits+=("$(cut -f 1 "$dir/stall")")
-        asked=$((stopped % 3 + 1))
-        wait_until 60 reachable_3 "$asked" || die "node-$stopped is not back after stop $i"
+    local stopped result waits=()
+    for _ in $(seq "$stops"); do
+        settle
+        read -r _ stopped _ < <(leaderships | tail -1)
+        result=$(writing "$(seq 3 | grep -vx "$stopped")" restart "$stopped")
+        waits+=("${result%%$'\t'*}")
     done
-    rm -f "$dir/stall"
     printf '%s\n' "${waits[@]}" | percentiles handover.longest-write ms "$stops restarts of the leader, by clients of the others"
+}
+
+# The loops run on the hosts, so that they compete with each manager's threads.
+busy_hosts() {
+    local i hosts=()
+    for i in 1 2 3; do
+        # shellcheck disable=SC2016 # expanded on the host
+        on "$i" bash -c 'for _ in $(seq "$1"); do while [ "$SECONDS" -lt "$2" ]; do :; done & done; wait' busy "$1" "$load" &
+        hosts+=($!)
+    done
+    wait "${hosts[@]}"
+}
+
+false_elections() {
+    local loops=$((8 * $(nproc))) before after result
+    settle
+    before=$(leaderships | wc -l)
+    result=$(writing "1 2 3" busy_hosts "$loops")
+    settle
+    after=$(leaderships | wc -l)
+    figure election.false $((after - before)) elections "in $load s with $loops busy loops on each host, and ${result##*$'\t'} writes"
+    figure election.false.longest-write "${result%%$'\t'*}" ms "in that time"
 }
 
 # One of the three managers leaves, and joins again as a new manager when the state is large.

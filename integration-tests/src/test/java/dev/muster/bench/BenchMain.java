@@ -2,7 +2,6 @@ package dev.muster.bench;
 
 import dev.muster.cluster.UnixHttp;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Entry point of the benchmarks: {@code BenchMain start SOCKET=IMAGE CONTAINERD ROUNDS [OTHER-SOCKET=IMAGE]…}, where
  * the first endpoint is Muster's, its containerd gives the baseline, and further ones speak the Docker API; and
- * {@code BenchMain stall RUN SECONDS SOCKET…} with sockets of managers;
+ * {@code BenchMain stall RUN SOCKET…} with sockets of managers;
  * {@code BenchMain catch-up MIB LEADER-SOCKET LEADER-ADDRESS SOCKET}, where the last socket is of a daemon that is in
  * no swarm; and {@code BenchMain api fill|measure|clear SERVICES TASKS NAME=SOCKET…}.
  */
@@ -21,11 +20,9 @@ public final class BenchMain {
     private BenchMain() {}
 
     public static void main(String[] args) throws Exception {
-        if (args.length >= 4 && args[0].equals("stall")) {
+        if (args.length >= 3 && args[0].equals("stall")) {
             new StallBench(System::nanoTime, System.out, args[1])
-                    .run(
-                            Arrays.stream(args).skip(3).map(Path::of).toList(),
-                            Duration.ofSeconds(Integer.parseInt(args[2])));
+                    .run(Arrays.stream(args).skip(2).map(Path::of).toList(), System.in);
             return;
         }
         if (args.length == 5 && args[0].equals("catch-up")) {
@@ -43,7 +40,7 @@ public final class BenchMain {
         }
         if (args.length < 4 || !args[0].equals("start")) {
             System.err.println("usage: BenchMain start SOCKET=IMAGE CONTAINERD ROUNDS [OTHER-SOCKET=IMAGE]...");
-            System.err.println("       BenchMain stall RUN SECONDS SOCKET...");
+            System.err.println("       BenchMain stall RUN SOCKET...");
             System.err.println("       BenchMain catch-up MIB LEADER-SOCKET LEADER-ADDRESS SOCKET");
             System.err.println("       BenchMain api fill|measure|clear SERVICES TASKS NAME=SOCKET...");
             System.exit(2);

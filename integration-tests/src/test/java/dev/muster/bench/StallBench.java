@@ -7,6 +7,7 @@ import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateConfigRequest;
 import dev.muster.cluster.UnixHttp;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,13 +34,14 @@ final class StallBench {
     private static final Duration PAUSE = Duration.ofMillis(30);
 
     /** The first writes of a client, and of a manager that has just started, are slow for reasons of their own. */
-    private static final Duration WARM_UP = Duration.ofSeconds(2);
+    private static final Duration WARM_UP = Duration.ofSeconds(1);
 
     private final LongSupplier nanoClock;
     private final PrintStream out;
     private final String run;
     private final AtomicInteger made = new AtomicInteger();
     private final AtomicLong longestNanos = new AtomicLong();
+    private volatile boolean stopped;
 
     /** @param run part of the configs' names, different from any earlier run's */
     StallBench(LongSupplier nanoClock, PrintStream out, String run) {
@@ -48,14 +50,19 @@ final class StallBench {
         this.run = run;
     }
 
-    void run(List<Path> sockets, Duration length) throws InterruptedException {
-        long begin = nanoClock.getAsLong();
-        long counted = begin + WARM_UP.toNanos();
-        long end = begin + length.toNanos();
+    /** Prints a line when the writes begin to count, and writes until the input has a byte or ends. */
+    void run(List<Path> sockets, InputStream until) throws InterruptedException, IOException {
+        long counted = nanoClock.getAsLong() + WARM_UP.toNanos();
         List<Thread> writers = new ArrayList<>();
         for (Path socket : sockets) {
-            writers.add(Thread.ofPlatform().start(() -> write(new UnixHttp(socket), counted, end)));
+            writers.add(Thread.ofPlatform().start(() -> write(new UnixHttp(socket), counted)));
         }
+        while (longestNanos.get() == 0 && writers.stream().allMatch(Thread::isAlive)) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        out.println("writing");
+        var _ = until.read();
+        stopped = true;
         for (Thread writer : writers) {
             writer.join();
         }
@@ -65,8 +72,8 @@ final class StallBench {
         out.printf(Locale.ROOT, "%.0f\t%d%n", longestNanos.get() / 1e6, made.get());
     }
 
-    private void write(UnixHttp manager, long counted, long end) {
-        for (long begin = nanoClock.getAsLong(); begin < end; begin = nanoClock.getAsLong()) {
+    private void write(UnixHttp manager, long counted) {
+        for (long begin = nanoClock.getAsLong(); !stopped; begin = nanoClock.getAsLong()) {
             String name = "stall-" + run + "-" + made.incrementAndGet();
             var request = CreateConfigRequest.newBuilder()
                     .setSpec(ConfigSpec.newBuilder()

@@ -21,33 +21,35 @@ import java.util.function.LongSupplier;
  * Measures the replicated log: durable changes per second with one writer and with many, compared with this disk's own
  * fsync. The managers run in one process: TLS, Raft and disk are real, the network is loopback.
  *
- * <p>{@code RaftBench DIRECTORY}: works in the directory, which must be on the disk to be measured.
+ * <p>{@code RaftBench DIRECTORY SECONDS}: works in the directory, which must be on the disk to be measured, and measures
+ * each figure for that long.
  */
 public final class RaftBench {
     private static final int ENTRY_BYTES = 512;
     private static final int FSYNCS = 1_000;
     private static final int MANY_WRITERS = 64;
     private static final Duration WARM_UP = Duration.ofSeconds(4);
-    private static final Duration MEASURED = Duration.ofSeconds(5);
     /** As many as a cluster has by default. */
     private static final long SNAPSHOT_ENTRIES = 10_000;
 
     private final LongSupplier nanoClock;
     private final PrintStream out;
+    private final Duration measured;
     private final AtomicInteger made = new AtomicInteger();
 
-    private RaftBench(LongSupplier nanoClock, PrintStream out) {
+    private RaftBench(LongSupplier nanoClock, PrintStream out, Duration measured) {
         this.nanoClock = nanoClock;
         this.out = out;
+        this.measured = measured;
     }
 
     public static void main(String[] args) throws Exception {
-        if (args.length != 1) {
-            System.err.println("usage: RaftBench DIRECTORY");
+        if (args.length != 2) {
+            System.err.println("usage: RaftBench DIRECTORY SECONDS");
             System.exit(2);
         }
         Path directory = Path.of(args[0]);
-        var bench = new RaftBench(System::nanoTime, System.out);
+        var bench = new RaftBench(System::nanoTime, System.out, Duration.ofSeconds(Integer.parseInt(args[1])));
         double fsync = bench.fsync(directory);
         bench.writers(directory.resolve("one"), 1, fsync);
         bench.writers(directory.resolve("three"), 3, fsync);
@@ -84,9 +86,9 @@ public final class RaftBench {
             String group = members == 1 ? "1 manager" : members + " managers";
             for (int writers : new int[] {1, MANY_WRITERS}) {
                 run(leader, writers, WARM_UP);
-                List<Long> nanos = run(leader, writers, MEASURED);
+                List<Long> nanos = run(leader, writers, measured);
                 String name = "raft." + members + ".writers." + writers;
-                figure(name + ".rate", nanos.size() / (double) MEASURED.toSeconds(), "changes/s", group);
+                figure(name + ".rate", nanos.size() / (double) measured.toSeconds(), "changes/s", group);
                 figure(name + ".p50", nanos.get(nanos.size() / 2) / 1e6, "ms", group);
                 figure(name + ".p99", nanos.get(nanos.size() * 99 / 100) / 1e6, "ms", group);
                 if (writers == 1) {
