@@ -2,6 +2,7 @@ package dev.muster.manager.raft;
 
 import dev.muster.manager.raft.ratis.AcknowledgementLimit;
 import dev.muster.manager.raft.ratis.AnnouncingRpc;
+import dev.muster.manager.raft.ratis.DeadLeaderCheck;
 import dev.muster.manager.raft.ratis.DurableAnswers;
 import dev.muster.manager.raft.ratis.EventLoops;
 import dev.muster.manager.raft.ratis.NotReadyFilter;
@@ -107,6 +108,7 @@ final class RaftSettings {
                 (builder, _) -> loops.serve(builder)
                         .intercept(new AcknowledgementLimit(machine))
                         .intercept(new DurableAnswers(machine, group))
+                        .intercept(new DeadLeaderCheck(machine))
                         .intercept(new CallerCheck(revoked, self))
                         // A peer that has no manager's certificate gets no further than the handshake, which must not
                         // take long.

@@ -23,11 +23,12 @@ public record RaftTimings(
         Duration request,
         Duration followerTimeout) {
     /**
-     * For machines with few cores. A leader that a busy machine stalls for half a second must not be deposed (which
-     * happens under load with Ratis' default of 150–300 ms), and a dead leader must be replaced within two seconds. The
-     * leader sends a heartbeat every 400 ms, so it may be 400 ms late before the first follower can stand for election.
-     * That follower asks the others first, and those that have heard from the leader since say no: a single late
-     * heartbeat deposes no leader.
+     * For machines with few cores. These timeouts only replace a leader that falls silent: one whose process ends is
+     * replaced at once ({@code DeadLeaderCheck}). Silence may also be a busy machine or a garbage collection, and an
+     * election costs a large cluster all its sessions, so they are patient: Ratis' default of 150–300 ms deposes leaders
+     * under load. The leader sends a heartbeat every 400 ms, so it may be 400 ms late before the first follower can
+     * stand. That follower asks the others first, and those that have heard from the leader since say no. Ratis looks at
+     * the silence only at the end of each timeout, so a follower stands after one to two timeouts.
      */
     public static final RaftTimings STANDARD = new RaftTimings(
             Duration.ofMillis(800),

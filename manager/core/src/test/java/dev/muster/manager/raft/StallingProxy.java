@@ -23,6 +23,7 @@ final class StallingProxy implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private boolean stalled;
+    private volatile List<Socket> muted = List.of();
     private volatile boolean dropping;
     private volatile boolean dropped;
 
@@ -42,6 +43,11 @@ final class StallingProxy implements AutoCloseable {
         return !open.isEmpty();
     }
 
+    /** How many connections were made so far. */
+    int connections() {
+        return open.size() / 2;
+    }
+
     void stall() {
         set(true);
     }
@@ -53,6 +59,11 @@ final class StallingProxy implements AutoCloseable {
     /** Nothing that the member says gets through, until {@link #cut}. */
     void dropAnswers() {
         dropping = true;
+    }
+
+    /** Nothing reaches the member on the connections that are open. New ones work. */
+    void dropRequestsOfOpenConnections() {
+        muted = List.copyOf(open);
     }
 
     /** Whether an answer was lost. */
@@ -112,7 +123,7 @@ final class StallingProxy implements AutoCloseable {
                 awaitFlow();
                 if (answers && dropping) {
                     dropped = true;
-                } else {
+                } else if (answers || !muted.contains(from)) {
                     to.getOutputStream().write(buffer, 0, length);
                 }
             }

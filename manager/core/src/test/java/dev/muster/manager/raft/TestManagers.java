@@ -108,6 +108,17 @@ final class TestManagers implements AutoCloseable {
                 followerTimeout);
     }
 
+    /** From the next start of each on, a leader is not missed for its silence while a test runs. */
+    void withoutElectionTimeout() {
+        timings = new RaftTimings(
+                Duration.ofMinutes(10),
+                Duration.ofMinutes(11),
+                TIMINGS.firstElectionMin(),
+                TIMINGS.firstElectionMax(),
+                TIMINGS.request(),
+                TIMINGS.followerTimeout());
+    }
+
     /** Starts the first manager, or one that was there before. */
     Manager start(String id) {
         var home = directory.resolve(id);

@@ -8,6 +8,8 @@ import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Keeps connections open between followers, and pings other members. Any thread.
  *
  * <p>Fault of Ratis 3.3.0: followers connect only when one of them asks for a vote, so an election waits for the
- * handshakes. After failures its gRPC waits up to two minutes before it retries, and in that time a member that has
+ * handshakes, and a new leader for those of its heartbeats, which have a connection of their own. After failures its gRPC waits up to two minutes before it retries, and in that time a member that has
  * come back is not asked.
  *
- * <p>Test: none, because the fault costs only time. {@code RaftGroupTest} covers the ping.
+ * <p>Test: {@code DeadLeaderTest} counts the connections. {@code RaftGroupTest} covers the ping.
  *
  * @param division this member's part of the group
  */
@@ -32,7 +34,22 @@ public record MemberLinks(RaftServer.Division division) {
         for (var peer : division.getRaftConf().getCurrentPeers()) {
             if (!peer.getId().equals(division.getId()) && !peer.getId().equals(leader)) {
                 ask(peer.getId(), _ -> {});
+                connectHeartbeats(peer.getId());
             }
+        }
+    }
+
+    private void connectHeartbeats(RaftPeerId other) {
+        try {
+            var rpc = (RaftServerRpcWithProxy<?, ?>) division.getRaftServer().getServerRpc();
+            var client = rpc.getProxies().getProxy(other);
+            var field = client.getClass().getDeclaredField("hbChannel");
+            field.setAccessible(true);
+            ((ManagedChannel) field.get(client)).getState(true);
+        } catch (IOException e) {
+            // The member has left the group, or this one is stopping.
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of Ratis has another channel for heartbeats", e);
         }
     }
 

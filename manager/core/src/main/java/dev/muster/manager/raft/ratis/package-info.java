@@ -7,7 +7,8 @@
  *       {@link DurableAnswers}.
  *   <li>No start after a crash or a full disk: {@link LogTail}, {@link RaftMeta}, {@link KeptMembers},
  *       {@link ReceivedSnapshots}.
- *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks}, {@link EventLoops}.
+ *   <li>Stalls and delays: {@link RepeatingAppender}, {@link AnnouncingRpc}, {@link MemberLinks}, {@link EventLoops},
+ *       {@link DeadLeaderCheck}, {@link FollowerRole}.
  *   <li>Stops that are silent, log false errors, hang, or end the process: {@link ClosedMemberCheck},
  *       {@link NotReadyFilter}, {@link RatisClose}, {@link RatisExit}.
  *   <li>Metrics that only a global registry gets: {@link RatisMeters}.
