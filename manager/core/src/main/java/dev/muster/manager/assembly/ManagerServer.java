@@ -38,10 +38,14 @@ final class ManagerServer implements AutoCloseable {
     private static final long KEEPALIVE_TIMEOUT_SECONDS = 10;
     private static final long CLOSE_SECONDS = 2;
 
+    /** The time for requests that are on their way when the server closes. */
+    private static final long CLOSE_POLL_MILLIS = 20;
+
     private final InetSocketAddress listen;
     private final Server server;
     private final ExecutorService calls;
     private final AccessWatch watch;
+    private final UnaryCalls unary = new UnaryCalls();
 
     /**
      * Does nothing before {@link #start}.
@@ -64,6 +68,7 @@ final class ManagerServer implements AutoCloseable {
                 .workerEventLoopGroup(loops)
                 .executor(calls)
                 .sslContext(tls.server())
+                .intercept(unary)
                 .intercept(access)
                 .flowControlWindow(ManagerChannel.FLOW_WINDOW_BYTES)
                 .maxInboundMessageSize(ManagerChannel.MAX_MESSAGE_BYTES)
@@ -93,14 +98,16 @@ final class ManagerServer implements AutoCloseable {
         }
     }
 
-    /** Running calls get a moment to finish. */
+    /** Requests get a moment for their answers. Streams are cut, because most never end by themselves. */
     @Override
     public void close() {
         server.shutdown();
         try {
-            if (!server.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                server.shutdownNow().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            long polls = TimeUnit.SECONDS.toMillis(CLOSE_SECONDS) / CLOSE_POLL_MILLIS;
+            while (!server.awaitTermination(CLOSE_POLL_MILLIS, TimeUnit.MILLISECONDS) && unary.running() && polls > 0) {
+                polls--;
             }
+            server.shutdownNow().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             server.shutdownNow();
             Thread.currentThread().interrupt();
