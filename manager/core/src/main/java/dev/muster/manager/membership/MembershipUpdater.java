@@ -15,6 +15,7 @@ import dev.muster.manager.write.Writer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Maintains the group of managers, on the leader, with two threads of its term. One writes into the state which
@@ -30,8 +31,11 @@ public final class MembershipUpdater {
     /** The delay after a step that failed or cannot be taken now. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** A new manager needs some seconds until it listens, so that many failed probes are not logged. */
-    private static final int QUIET_PROBES = 10;
+    /** A new manager needs a moment until it listens. For this long it is probed often, and no failure is logged. */
+    private static final Duration STARTING = Duration.ofSeconds(10);
+
+    /** The delay between these probes, for which a user's join waits. */
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
 
     private final LeaderTerm term;
     private final RaftGroup group;
@@ -43,7 +47,7 @@ public final class MembershipUpdater {
     private final Writer writer;
     private String lastProblem = "";
     private String lastProbed = "";
-    private int failedProbes;
+    private long firstProbed;
 
     /**
      * @param address HOST:PORT of this manager's gRPC
@@ -71,15 +75,15 @@ public final class MembershipUpdater {
 
     /** Begins; ends with the term. */
     public void begin() {
-        term.fork("manager-status", () -> whileLeading(CHECK_INTERVAL, this::passStatuses));
-        term.fork("membership", () -> whileLeading(RETRY, this::passMembers));
+        term.fork("manager-status", () -> whileLeading(() -> CHECK_INTERVAL, this::passStatuses));
+        term.fork("membership", () -> whileLeading(() -> isStarting() ? PROBE_INTERVAL : RETRY, this::passMembers));
     }
 
-    private void whileLeading(Duration atLeastEvery, Runnable pass) {
+    private void whileLeading(Supplier<Duration> atLeastEvery, Runnable pass) {
         try (var updates = term.states().subscribe()) {
             while (!term.isClosed()) {
                 pass.run();
-                awaitNodes(updates, atLeastEvery, nanoTime);
+                awaitNodes(updates, atLeastEvery.get(), nanoTime);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -107,7 +111,7 @@ public final class MembershipUpdater {
     }
 
     private static void logChanges(ClusterState before, ClusterState after) {
-        for (var node : after.nodes().values()) {
+        for (var node : after.managers().values()) {
             var now = node.getManagerStatus().getReachability();
             var earlier = before.node(node.getId())
                     .map(known -> known.getManagerStatus().getReachability());
@@ -170,18 +174,26 @@ public final class MembershipUpdater {
         var unreachable =
                 probe.problem(add.nodeId(), add.address()).or(() -> probe.problem(add.nodeId(), add.raftAddress()));
         if (unreachable.isPresent()) {
-            failedProbes = add.memberId().equals(lastProbed) ? failedProbes + 1 : 1;
-            if (failedProbes > QUIET_PROBES) {
+            if (!add.memberId().equals(lastProbed)) {
+                lastProbed = add.memberId();
+                firstProbed = nanoTime.getAsLong();
+            }
+            if (!isStarting()) {
                 problem("manager " + add.nodeId() + " is not in the Raft group yet: " + unreachable.get());
             }
-            lastProbed = add.memberId();
             return false;
         }
+        lastProbed = "";
         LOG.log(INFO, "manager {0} joins the Raft group (member {1})", add.nodeId(), add.memberId());
         dataKeys.sendKeys(add.memberId(), add.nodeId(), add.address());
         group.add(add.memberId(), add.raftAddress());
         LOG.log(INFO, "manager {0} votes", add.nodeId());
         return true;
+    }
+
+    /** Whether a new manager does not answer yet, and has not had the time that a start may take. */
+    private boolean isStarting() {
+        return !lastProbed.isEmpty() && nanoTime.getAsLong() - firstProbed < STARTING.toNanos();
     }
 
     private void release(String nodeId) {
