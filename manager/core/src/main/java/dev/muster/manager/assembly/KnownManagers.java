@@ -11,9 +11,8 @@ import java.util.Optional;
 record KnownManagers(ClusterStates states) {
     /** All managers, including this one. */
     List<Peer> all() {
-        return states.current().nodes().values().stream()
-                .filter(node -> node.hasManagerStatus()
-                        && !node.getManagerStatus().getAddress().isEmpty())
+        return states.current().managers().values().stream()
+                .filter(node -> !node.getManagerStatus().getAddress().isEmpty())
                 .map(node -> Peer.newBuilder()
                         .setNodeId(node.getId())
                         .setAddress(node.getManagerStatus().getAddress())
@@ -23,7 +22,7 @@ record KnownManagers(ClusterStates states) {
 
     /** HOST:PORT of a member of the Raft group; empty if it is not known. */
     Optional<String> address(String member) {
-        return states.current().nodes().values().stream()
+        return states.current().managers().values().stream()
                 .map(Node::getManagerStatus)
                 .filter(status -> status.getRaftMemberId().equals(member))
                 .map(ManagerStatus::getAddress)

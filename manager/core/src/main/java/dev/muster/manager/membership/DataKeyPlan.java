@@ -36,7 +36,7 @@ final class DataKeyPlan {
     }
 
     private static boolean named(ClusterState state, String member) {
-        return state.nodes().values().stream()
+        return state.managers().values().stream()
                 .anyMatch(node -> node.getManagerStatus().getRaftMemberId().equals(member));
     }
 

@@ -43,7 +43,7 @@ public final class EpochWatch {
     }
 
     private boolean pass() {
-        if (term.states().current().nodes().values().stream().anyMatch(this::isAhead)) {
+        if (term.states().current().managers().values().stream().anyMatch(this::isAhead)) {
             superseded.run();
             return false;
         }

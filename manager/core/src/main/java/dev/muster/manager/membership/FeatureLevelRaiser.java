@@ -61,8 +61,8 @@ public final class FeatureLevelRaiser {
         if (state.cluster().isEmpty() || done(state)) {
             return;
         }
-        var managers = state.nodes().values().stream()
-                .filter(node -> node.hasManagerStatus() && !node.getId().equals(nodeId))
+        var managers = state.managers().values().stream()
+                .filter(node -> !node.getId().equals(nodeId))
                 .toList();
         int level = managers.stream().mapToInt(this::levelOf).reduce(ownLevel, Math::min);
         if (level > state.featureLevel()) {

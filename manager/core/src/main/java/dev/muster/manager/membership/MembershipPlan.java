@@ -62,7 +62,7 @@ final class MembershipPlan {
                 return new Step.Release(node.getId());
             }
         }
-        return state.nodes().values().stream()
+        return state.managers().values().stream()
                 .filter(node -> wanted(node).isPresent() && members.stream().noneMatch(member -> isOf(member, node)))
                 .findFirst()
                 .<Step>map(node -> new Step.Add(

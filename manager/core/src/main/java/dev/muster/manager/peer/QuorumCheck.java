@@ -90,7 +90,7 @@ final class QuorumCheck {
     }
 
     private String name(ClusterState state, String member) {
-        return state.nodes().values().stream()
+        return state.managers().values().stream()
                 .filter(node -> node.getManagerStatus().getRaftMemberId().equals(member))
                 .findFirst()
                 .map(QuorumCheck::name)
