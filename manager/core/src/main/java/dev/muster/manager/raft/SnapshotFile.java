@@ -1,8 +1,9 @@
 package dev.muster.manager.raft;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.muster.api.Sealed;
 import dev.muster.api.SnapshotHeader;
@@ -14,7 +15,6 @@ import dev.muster.manager.state.ClusterStateLoader;
 import dev.muster.manager.state.UnreadableLogException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -147,9 +147,10 @@ final class SnapshotFile {
             var record = readRecord(in);
             // The last record of the file is the trailer.
             for (long number = 0; (position += recordBytes(record)) < size; number++) {
-                var block = new ByteArrayInputStream(sealer.open(Sealed.parseFrom(record), place(headerBytes, number)));
-                for (StoredObject object; (object = StoredObject.parseDelimitedFrom(block)) != null; ) {
-                    loader.add(object);
+                var block =
+                        CodedInputStream.newInstance(sealer.open(Sealed.parseFrom(record), place(headerBytes, number)));
+                while (!block.isAtEnd()) {
+                    loader.add(block.readMessage(StoredObject.parser(), ExtensionRegistryLite.getEmptyRegistry()));
                     objects++;
                 }
                 digestBefore = digest(digest);
@@ -176,6 +177,7 @@ final class SnapshotFile {
         private final byte[] header;
         private final BooleanSupplier cancelled;
         private final ByteArrayOutputStream block = new ByteArrayOutputStream(BLOCK_BYTES + STREAM_BUFFER);
+        private final CodedOutputStream coded = CodedOutputStream.newInstance(block);
         private long number;
         private long objects;
 
@@ -184,11 +186,14 @@ final class SnapshotFile {
             this.sealer = sealer;
             this.header = header;
             this.cancelled = cancelled;
+            // The same bytes on every manager: maps in key order.
+            coded.useDeterministicSerialization();
         }
 
         void add(StoredObject object) {
             try {
-                writeDeterministic(block, object);
+                coded.writeMessageNoTag(object);
+                coded.flush();
                 objects++;
                 if (block.size() >= BLOCK_BYTES) {
                     flush();
@@ -209,15 +214,6 @@ final class SnapshotFile {
                 number++;
                 block.reset();
             }
-        }
-
-        /** The same bytes on every manager: maps in key order. */
-        private static void writeDeterministic(OutputStream to, Message message) throws IOException {
-            var coded = CodedOutputStream.newInstance(to);
-            coded.useDeterministicSerialization();
-            coded.writeUInt32NoTag(message.getSerializedSize());
-            message.writeTo(coded);
-            coded.flush();
         }
     }
 
