@@ -39,6 +39,12 @@ final class SnapshotTaker {
     /** A state of this size is written in a moment, so that there is no reason to delay its snapshot. */
     private static final long SMALL_BYTES = 16L * 1024 * 1024;
 
+    /**
+     * For a larger state, the interval counts only when the log has grown by this fraction of the state's heap, which is
+     * about a third of its snapshot. So the bytes of snapshots grow with the writes, and not with writes times state.
+     */
+    private static final long GROWTH_DIVISOR = 8;
+
     /** A new member stores this many entries within a second, also on a slow disk. */
     private static final long FEW_ENTRIES = 100;
 
@@ -135,7 +141,7 @@ final class SnapshotTaker {
         var at = offer.at();
         long interval = interval(state);
         boolean due = early
-                || at.getIndex() - newest >= interval
+                || intervalIsOver(at.getIndex() - newest, interval, loggedBytes, state.heapBytes())
                 || loggedBytes > Math.max(MIN_LOG_BYTES, writtenBytes)
                 || holdsRemoved(state, at.getIndex(), interval);
         if (at.getIndex() >= notBefore && due) {
@@ -145,6 +151,13 @@ final class SnapshotTaker {
             notBefore = at.getIndex() + Math.max(1, interval / RETRY_DIVISOR);
             writing = Thread.ofPlatform().name("raft-snapshot").daemon().start(() -> write(state, at));
         }
+    }
+
+    /** Whether the entries since the last snapshot, of that many bytes, call for a snapshot of a state of that size. */
+    static boolean intervalIsOver(long entries, long interval, long logBytes, long heapBytes) {
+        // The log for a member that is receiving a snapshot must reach to the next snapshot.
+        return entries >= interval
+                && (heapBytes < SMALL_BYTES || logBytes >= heapBytes / GROWTH_DIVISOR || entries >= MAX_KEPT / 2);
     }
 
     /**

@@ -10,11 +10,27 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** How much of the log stays when a snapshot is written. */
+/** When a snapshot is written, and how much of the log stays. */
 @Timeout(120)
 class SnapshotTakerTest {
     private static final int KEPT = 30;
+
+    @ParameterizedTest
+    @CsvSource({
+        "9999, 3, 1, false",
+        "10000, 1, 15, true",
+        "10000, 3, 1000, false",
+        "10000, 125, 1000, true",
+        "9999, 125, 1000, false",
+        "250000, 75, 1000, true"
+    })
+    void aLargeStateIsNotRewrittenForALittleLog(long entries, long logMib, long stateMib, boolean due) {
+        assertThat(SnapshotTaker.intervalIsOver(entries, 10_000, logMib << 20, stateMib << 20))
+                .isEqualTo(due);
+    }
 
     @Test
     void theEntriesForSlowFollowersStayInTheLog(@TempDir Path directory) {
