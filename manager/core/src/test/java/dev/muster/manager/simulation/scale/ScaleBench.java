@@ -56,6 +56,7 @@ final class ScaleBench {
         fullPass(state);
         placement("scale.place", "anywhere", state, spec -> spec);
         placement("scale.place.picky", "with 2 constraints, spread over 2 labels", state, ScaleBench::picky);
+        smallServices(state);
         var term = new SteppedTerm(new LocalLog(new ClusterStates(state)), cpuTime);
         changeOfLeader("scale.leader", term, state, "that have missed nothing");
         newNodes(term);
@@ -123,18 +124,7 @@ final class ScaleBench {
     /** A tenth more tasks at once, placed as a leader does it: pass after pass until none is left. The best of some rounds. */
     private void placement(String name, String kind, ClusterState state, UnaryOperator<ServiceSpec.Builder> change) {
         int waiting = tasks / 10;
-        var service = LargeCluster.service("more", change.apply(Specs.replicated("more", waiting)));
-        var builder = new ClusterStateBuilder(state).put(service);
-        for (int slot = 1; slot <= waiting; slot++) {
-            builder.put(Task.newBuilder()
-                    .setId("more." + slot)
-                    .setServiceId("more")
-                    .setRevision(1)
-                    .setSlot(slot)
-                    .setDesiredState(TaskState.TASK_RUNNING)
-                    .setStatus(TaskStatus.newBuilder().setState(TaskState.TASK_PENDING))
-                    .build());
-        }
+        var builder = waiting(state, change.apply(Specs.replicated("more", waiting)));
         long decided = Long.MAX_VALUE;
         long all = Long.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {
@@ -158,6 +148,37 @@ final class ScaleBench {
         var context = waiting + " tasks " + kind;
         figures.accept(Figure.rate(name, waiting * 1e9 / decided, "tasks/s", context));
         figures.accept(Figure.rate(name + ".reduced", waiting * 1e9 / all, "tasks/s", context + ", with the reducer"));
+    }
+
+    /** A pass for one small service has no other tasks to share the reading of nodes with. */
+    private void smallServices(ClusterState state) {
+        var spec = Specs.constrained(Specs.replicated("more", LargeCluster.REPLICAS), "node.labels.zone != z0");
+        var more = waiting(state, spec).build();
+        long before = cpuTime.getAsLong();
+        for (int i = 0; i < TIMES; i++) {
+            Schedulers.loops().getFirst().decide(more, Simulation.START, new SplittableRandom(1), Touched.EVERYTHING);
+        }
+        add(
+                "scale.place.small",
+                (cpuTime.getAsLong() - before) / 1e3 / TIMES,
+                "us",
+                "a service of 20 with a constraint");
+    }
+
+    /** The state with a further service, whose tasks wait for nodes. */
+    private static ClusterStateBuilder waiting(ClusterState state, ServiceSpec.Builder spec) {
+        var builder = new ClusterStateBuilder(state).put(LargeCluster.service("more", spec));
+        for (int slot = 1; slot <= spec.getReplicated().getReplicas(); slot++) {
+            builder.put(Task.newBuilder()
+                    .setId("more." + slot)
+                    .setServiceId("more")
+                    .setRevision(1)
+                    .setSlot(slot)
+                    .setDesiredState(TaskState.TASK_RUNNING)
+                    .setStatus(TaskStatus.newBuilder().setState(TaskState.TASK_PENDING))
+                    .build());
+        }
+        return builder;
     }
 
     private static ServiceSpec.Builder picky(ServiceSpec.Builder spec) {
