@@ -105,8 +105,8 @@ public final class Agent implements AutoCloseable {
     /** Forwards every task status to the managers. */
     private final class Listener implements TaskListener {
         @Override
-        public void reported(String taskId, TaskStatus status) {
-            outbox.offer(taskId, status);
+        public void reported(AssignedTask task, TaskStatus status) {
+            outbox.offer(task.task(), status);
             if (!TaskStates.before(status.getState(), TaskState.TASK_READY)) {
                 logs.tasksChanged();
             }
@@ -201,7 +201,7 @@ public final class Agent implements AutoCloseable {
         controllers.statuses().forEach((id, status) -> {
             var task = set.tasks().get(id);
             if (task != null && isOutdated(task.getStatus(), status)) {
-                outbox.offer(id, status);
+                outbox.offer(task, status);
             }
         });
     }

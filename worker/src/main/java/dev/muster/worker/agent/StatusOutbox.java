@@ -1,5 +1,6 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.TaskStatus;
@@ -41,12 +42,12 @@ final class StatusOutbox {
         this.nanoTime = nanoTime;
     }
 
-    void offer(String taskId, TaskStatus status) {
+    void offer(Task task, TaskStatus status) {
         try (var _ = lock.hold()) {
-            long deadline = nanoTime.getAsLong() + (isIntermediate(status) ? INTERMEDIATE_DELAY.toNanos() : 0);
+            long deadline = nanoTime.getAsLong() + (isIntermediate(task, status) ? INTERMEDIATE_DELAY.toNanos() : 0);
             due = pending.isEmpty() ? deadline : earlier(due, deadline);
             // A task that is already waiting keeps its place.
-            pending.put(taskId, new Waiting(status, deadline));
+            pending.put(task.getId(), new Waiting(status, deadline));
             lock.signalAll();
         }
     }
@@ -79,9 +80,10 @@ final class StatusOutbox {
         return left - right < 0 ? left : right;
     }
 
-    /** Whether the state is intermediate: the task neither runs nor has ended. */
-    private static boolean isIntermediate(TaskStatus status) {
-        return TaskStates.before(status.getState(), TaskState.TASK_RUNNING);
+    /** Whether the task goes on by itself. One that is desired READY does not: an update waits until it is prepared. */
+    private static boolean isIntermediate(Task task, TaskStatus status) {
+        var awaited = task.getDesiredState() == TaskState.TASK_READY ? TaskState.TASK_READY : TaskState.TASK_RUNNING;
+        return TaskStates.before(status.getState(), awaited);
     }
 
     /** A manager has accepted the batch. Removes its statuses, unless newer ones have replaced them. */

@@ -315,7 +315,7 @@ final class TaskController {
             progress.exit().ifPresent(events()::died);
         }
         progress.moved(next);
-        listener.reported(taskId, next);
+        listener.reported(progress.assigned(), next);
     }
 
     private void watchHealth() {

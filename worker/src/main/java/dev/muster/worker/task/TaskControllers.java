@@ -58,8 +58,8 @@ public final class TaskControllers implements AutoCloseable {
         this.node = node;
         this.listener = new TaskListener() {
             @Override
-            public void reported(String taskId, TaskStatus status) {
-                listener.reported(taskId, status);
+            public void reported(AssignedTask task, TaskStatus status) {
+                listener.reported(task, status);
             }
 
             @Override

@@ -6,7 +6,7 @@ import dev.muster.api.TaskStatus;
 public interface TaskListener {
 
     /** The task's status has changed. */
-    void reported(String taskId, TaskStatus status);
+    void reported(AssignedTask task, TaskStatus status);
 
     /** The task's container was found paused. */
     default void foundPaused(String taskId) {}

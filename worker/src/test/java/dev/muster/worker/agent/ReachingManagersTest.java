@@ -3,6 +3,7 @@ package dev.muster.worker.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.api.UpdateTaskStatusRequest;
@@ -13,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Which manager the agent connects to, when and how fast, and what waits for the connection. */
 class ReachingManagersTest {
@@ -119,13 +121,13 @@ class ReachingManagersTest {
     @Test
     void statusesStayUntilTheyAreTakenAndNewerOnesReplaceOlder() throws Exception {
         var outbox = new StatusOutbox(System::nanoTime);
-        outbox.offer("a", status(TaskState.TASK_ACCEPTED));
-        outbox.offer("b", status(TaskState.TASK_ACCEPTED));
+        outbox.offer(task("a", TaskState.TASK_RUNNING), status(TaskState.TASK_ACCEPTED));
+        outbox.offer(task("b", TaskState.TASK_RUNNING), status(TaskState.TASK_ACCEPTED));
         var first = outbox.next();
         assertThat(first).containsExactly(update("a", TaskState.TASK_ACCEPTED), update("b", TaskState.TASK_ACCEPTED));
         assertThat(outbox.next()).as("a failed call sends it again").isEqualTo(first);
 
-        outbox.offer("a", status(TaskState.TASK_RUNNING));
+        outbox.offer(task("a", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
         outbox.sent(first);
 
         assertThat(outbox.next()).containsExactly(update("a", TaskState.TASK_RUNNING));
@@ -138,7 +140,7 @@ class ReachingManagersTest {
     void anIntermediateStateIsSentWithTheNextOne() throws Exception {
         var now = new AtomicLong(Long.MAX_VALUE);
         var outbox = new StatusOutbox(now::get);
-        outbox.offer("a", status(TaskState.TASK_PREPARING));
+        outbox.offer(task("a", TaskState.TASK_RUNNING), status(TaskState.TASK_PREPARING));
         var batches = new LinkedBlockingQueue<List<UpdateTaskStatusRequest.Update>>();
         var sender = Thread.ofVirtual().start(() -> {
             try {
@@ -147,23 +149,33 @@ class ReachingManagersTest {
                 Thread.currentThread().interrupt();
             }
         });
-        outbox.offer("a", status(TaskState.TASK_STARTING));
-        outbox.offer("b", status(TaskState.TASK_RUNNING));
+        outbox.offer(task("a", TaskState.TASK_RUNNING), status(TaskState.TASK_STARTING));
+        outbox.offer(task("b", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
         sender.join();
         var batch = batches.remove();
         assertThat(batch).containsExactly(update("a", TaskState.TASK_STARTING), update("b", TaskState.TASK_RUNNING));
         outbox.sent(batch);
 
-        outbox.offer("c", status(TaskState.TASK_PREPARING));
+        outbox.offer(task("c", TaskState.TASK_RUNNING), status(TaskState.TASK_PREPARING));
         now.addAndGet(StatusOutbox.INTERMEDIATE_DELAY.toNanos());
         assertThat(outbox.next()).containsExactly(update("c", TaskState.TASK_PREPARING));
+    }
+
+    @Test
+    @Timeout(30)
+    void aPreparedTaskThatAnUpdateWaitsForIsSentWhileTheClockStands() throws Exception {
+        var outbox = new StatusOutbox(() -> 0);
+
+        outbox.offer(task("a", TaskState.TASK_READY), status(TaskState.TASK_READY));
+
+        assertThat(outbox.next()).containsExactly(update("a", TaskState.TASK_READY));
     }
 
     @Test
     void batchesAreBoundedAndForgottenTasksGo() throws Exception {
         var outbox = new StatusOutbox(System::nanoTime);
         for (int i = 0; i < StatusOutbox.BATCH + 10; i++) {
-            outbox.offer("t" + i, status(TaskState.TASK_RUNNING));
+            outbox.offer(task("t" + i, TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
         }
         var batch = outbox.next();
         assertThat(batch).hasSize(StatusOutbox.BATCH);
@@ -171,6 +183,10 @@ class ReachingManagersTest {
         outbox.forget("t" + StatusOutbox.BATCH);
 
         assertThat(outbox.next()).hasSize(9);
+    }
+
+    private static Task task(String id, TaskState desired) {
+        return Task.newBuilder().setId(id).setDesiredState(desired).build();
     }
 
     private static TaskStatus status(TaskState state) {

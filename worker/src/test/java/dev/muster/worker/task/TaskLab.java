@@ -116,8 +116,8 @@ public final class TaskLab implements AutoCloseable {
         public final List<String> erased = new CopyOnWriteArrayList<>();
 
         @Override
-        public void reported(String taskId, TaskStatus status) {
-            all.add(Map.entry(taskId, status));
+        public void reported(AssignedTask task, TaskStatus status) {
+            all.add(Map.entry(task.id(), status));
         }
 
         @Override
