@@ -89,8 +89,13 @@ public final class NamespacePins {
      */
     public void remove(String name) {
         var pin = path(name);
-        if (mounted(pin)) {
+        try {
             Libc.unmount(pin.toString());
+        } catch (KernelException e) {
+            // Not mounted, or not there.
+            if (e.errno() != Errno.EINVAL && e.errno() != Errno.ENOENT) {
+                throw e;
+            }
         }
         try {
             Files.deleteIfExists(pin);
