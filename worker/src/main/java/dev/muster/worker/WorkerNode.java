@@ -25,7 +25,6 @@ import dev.muster.worker.agent.ClusterListener;
 import dev.muster.worker.agent.ManagerLinks;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalones;
-import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.UserImages;
@@ -156,7 +155,7 @@ public final class WorkerNode implements AutoCloseable {
                 this::description,
                 new HostUsage(Path.of("/proc"), config.dataDir()),
                 containerApi,
-                id -> containers.exact(id).map(TaskContainer::assigned),
+                containers::exactTask,
                 volumes(),
                 sources.random().split());
         made.answer(NodeCall.CONTENTS, this::contents);

@@ -229,26 +229,38 @@ public final class Containers {
      * @throws ContainerFailure INVALID if several ids have that prefix
      */
     public Optional<TaskContainer> find(String reference) {
-        var tasks = tasks();
-        return exact(reference).or(() -> best(tasks, reference)).or(() -> withPrefix(tasks, reference));
+        return exact(reference)
+                .or(() -> best(reference))
+                .or(() -> withPrefix(reference).flatMap(this::container));
     }
 
     /** Finds a container only by a reference that is unique in the cluster: a full name, or at least a short id. */
     public Optional<TaskContainer> exact(String reference) {
-        var tasks = tasks();
-        return tasks.stream()
+        return exactTask(reference).flatMap(this::container);
+    }
+
+    /** The task of the {@link #exact} container. Cheaper, because the container's state is not read. */
+    public Optional<AssignedTask> exactTask(String reference) {
+        return tasks().stream()
                 .filter(task -> TaskNames.containerName(task.task()).equals(Standalones.bare(reference)))
                 .findFirst()
-                .flatMap(this::container)
-                .or(() -> reference.length() < SHOWN ? Optional.empty() : withPrefix(tasks, reference));
+                .filter(this::hasContainer)
+                .or(() -> reference.length() < SHOWN ? Optional.empty() : withPrefix(reference));
+    }
+
+    private boolean hasContainer(AssignedTask task) {
+        var status = controllers.get().status(task.id()).orElse(TaskStatus.getDefaultInstance());
+        return standalone(task.id()).isPresent()
+                || !status.getContainer().getContainerId().isEmpty()
+                || container(task).isPresent();
     }
 
     private Optional<TaskContainer> container(AssignedTask task) {
         return container(task, node.runtime().find(TaskNames.containerId(task.id())));
     }
 
-    private Optional<TaskContainer> best(List<AssignedTask> tasks, String name) {
-        return tasks.stream()
+    private Optional<TaskContainer> best(String name) {
+        return tasks().stream()
                 .filter(task -> !name.isEmpty()
                         && standalone(task.id()).isEmpty()
                         && TaskNames.containerName(task.task()).startsWith(name + "."))
@@ -258,14 +270,13 @@ public final class Containers {
                         .thenComparing(TaskContainer::createdAt, Comparator.reverseOrder()));
     }
 
-    private Optional<TaskContainer> withPrefix(List<AssignedTask> tasks, String prefix) {
-        var found = tasks.stream()
+    private Optional<AssignedTask> withPrefix(String prefix) {
+        var found = tasks().stream()
                 .filter(task -> !prefix.isEmpty()
                         && (TaskNames.containerId(task.id()).startsWith(prefix)
                                 || task.id().equals(prefix)
                                 || (standalone(task.id()).isEmpty() && task.id().startsWith(prefix))))
-                .map(this::container)
-                .flatMap(Optional::stream)
+                .filter(this::hasContainer)
                 .toList();
         if (found.size() > 1) {
             throw new ContainerFailure(Kind.INVALID, "Multiple IDs found with provided prefix: " + prefix);
@@ -283,11 +294,7 @@ public final class Containers {
         return new ContainerFailure(Kind.NOT_FOUND, "No such container: " + reference);
     }
 
-    /**
-     * The container that a user means, which must be running.
-     *
-     * @throws ContainerFailure CONFLICT if it is not running
-     */
+    /** The container that a user means. Fails with CONFLICT if it is not running. */
     public TaskContainer running(String reference) {
         var found = get(reference);
         if (!found.runs()) {

@@ -123,7 +123,7 @@ public final class DockerContainers {
     private ContainerLocation locate(String reference) {
         try {
             return containers
-                    .exact(reference)
+                    .exactTask(reference)
                     .<ContainerLocation>map(found -> new Local(found.task()))
                     .or(() -> manager.get().flatMap(control -> inCluster(control, reference)))
                     .orElseGet(() -> new Local(containers.get(reference).task()));

@@ -254,8 +254,13 @@ public final class ContainerdRuntime implements ContainerRuntime {
     @Override
     public RunningCommand begin(String containerId, ExecCommand command, boolean withInput)
             throws InterruptedException {
-        pid(containerId);
-        return commands.begin(containerId, process(containerId, command), command, withInput);
+        try {
+            return commands.begin(containerId, process(containerId, command), command, withInput);
+        } catch (RuntimeFailure e) {
+            // Says so in plain words if the container does not run.
+            pid(containerId);
+            throw e;
+        }
     }
 
     private byte[] process(String containerId, ExecCommand command) {

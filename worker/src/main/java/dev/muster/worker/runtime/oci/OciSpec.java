@@ -96,8 +96,9 @@ public final class OciSpec {
      */
     public static byte[] writeExec(byte[] containerSpec, ExecCommand command, Optional<ContainerUser> user) {
         ObjectNode process;
+        // Reads no further than the process: most of a spec is its seccomp profile.
         try {
-            process = (ObjectNode) JSON.readTree(containerSpec).path("process");
+            process = (ObjectNode) JSON.reader().at("/process").readTree(containerSpec);
         } catch (java.io.IOException | ClassCastException e) {
             throw new RuntimeFailure(RuntimeFailure.Kind.INTERNAL, "the container's stored spec cannot be read", e);
         }
