@@ -3,8 +3,9 @@
 # Progress goes to standard error. Figures are compared with a baseline from the same run, since machines differ and
 # are noisy.
 #   bench.sh start [--against SOCKET[=IMAGE]]... [--rounds N] [--dir DIR]
-#       the time from a request to running containers, compared with containerd's own create and start; --against runs
-#       the same work on another Docker API endpoint. Then musterd's resident memory and the command line's wall time.
+#       the time from a request to running containers, compared with containerd's own create and start. Then musterd's
+#       resident memory and the command line's wall time. With --against, a manager of a Docker Swarm of three managers,
+#       both clusters do the same work in turns, Muster has three managers too, and only the times are measured.
 #       The hosts use the Debian package with its own Java runtime; the package is built if it is missing or old
 #   bench.sh pull [--rounds N] [--dir DIR]
 #       the time to pull and unpack an image of 400 MB over TLS, in turns with ctr on the same containerd; then over a limited link
@@ -145,8 +146,12 @@ while [ $# -gt 0 ]; do
     shift
 done
 case $name in
-start | net | soak) shape=(--managers 1 --workers 2) ;;
 pull) shape=(--managers 1 --workers 0 --no-images) ;;
+start)
+    shape=(--managers 1 --workers 2)
+    if [ ${#against[@]} -gt 0 ]; then shape=(--managers 3 --workers 0); fi
+    ;;
+net | soak) shape=(--managers 1 --workers 2) ;;
 metrics) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
 raft) shape=(--managers 3 --workers 0 --no-images) ;;

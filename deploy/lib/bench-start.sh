@@ -34,17 +34,25 @@ median_ms() {
     printf '%s\n' "${times[@]:1}" | sort -n | awk '{ t[NR] = $1 } END { printf "%.0f\n", t[int((NR + 1) / 2)] / 1000 }'
 }
 
+start_rounds() {
+    local init
+    init=$("$deploy/cluster.sh" env --dir "$dir" | sed -n 's/^MUSTER_NODE_2_INIT=//p')
+    step "start, scale, update, remove: $rounds rounds"
+    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+        -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" dev.muster.bench.BenchMain start \
+        "$dir/node-1/muster.sock=$image" "/proc/$init/root/run/muster/containerd.sock" "$rounds" "${against[@]}"
+}
+
 bench_start() {
-    local image=busybox:1.36 containerd init before total
+    local image=busybox:1.36 before total
+    if [ ${#against[@]} -gt 0 ]; then
+        start_rounds
+        return
+    fi
     sleep 10 # the nodes have only just joined
     memory 1 idle "no containers"
     memory 2 idle "no containers"
-    init=$("$deploy/cluster.sh" env --dir "$dir" | sed -n 's/^MUSTER_NODE_2_INIT=//p')
-    containerd=/proc/$init/root/run/muster/containerd.sock
-    step "start, scale, update, remove: $rounds rounds"
-    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-        -cp "$tree/integration-tests/target/test-classes:$(cat "$classpath")" \
-        dev.muster.bench.BenchMain start "$dir/node-1/muster.sock=$image" "$containerd" "$rounds" "${against[@]}"
+    start_rounds
     memory_at_twenty 2
     memory_at_twenty 1
     before=$(median_ms true)

@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -52,7 +51,7 @@ public final class BenchMain {
         for (int i = 4; i < args.length; i++) {
             String[] other = args[i].split("=", 2);
             endpoints.add(new DockerEndpoint(
-                    String.format(Locale.ROOT, "other%s", args.length > 5 ? "" + (i - 3) : ""),
+                    "docker" + (args.length > 5 ? i - 3 : ""),
                     new UnixHttp(Path.of(other[0])),
                     other.length > 1 ? other[1] : own[1]));
         }

@@ -22,7 +22,7 @@ record DockerEndpoint(String name, UnixHttp http, String image) implements Endpo
     public void create(String service, int replicas) throws IOException {
         ObjectNode spec = JSON.createObjectNode().put("Name", service);
         ObjectNode container =
-                spec.putObject("TaskTemplate").putObject("ContainerSpec").put("Image", image);
+                spec.putObject("TaskTemplate").putObject("ContainerSpec").put("Image", pinned());
         container.putArray("Command").add("sleep").add("1000000");
         container.putArray("Env").add("V=1");
         container.put("StopGracePeriod", 1_000_000_000L).put("StopSignal", "SIGKILL");
@@ -32,6 +32,14 @@ record DockerEndpoint(String name, UnixHttp http, String image) implements Endpo
                 .put("Monitor", 1_000_000L)
                 .put("FailureAction", "pause");
         call("POST", "/services/create", spec);
+    }
+
+    /** As Docker's client does. Otherwise each task would ask the registry. */
+    private String pinned() throws IOException {
+        return image + "@"
+                + get("/distribution/" + image + "/json")
+                        .at("/Descriptor/digest")
+                        .asText();
     }
 
     private JsonNode call(String method, String path, JsonNode body) throws IOException {

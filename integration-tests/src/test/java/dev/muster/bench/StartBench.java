@@ -40,8 +40,8 @@ final class StartBench {
      */
     private static final double QUIET_SHARE = 0.8;
 
-    private static final long QUIET_NANOS = 1_500_000_000;
-    private static final Duration MAX_SETTLING = Duration.ofSeconds(20);
+    private static final long QUIET_NANOS = 700_000_000;
+    private static final Duration MAX_SETTLING = Duration.ofSeconds(4);
 
     private final InstantSource clock;
     private final LongSupplier nanoClock;
@@ -96,7 +96,7 @@ final class StartBench {
             if (!side.equals(own)) {
                 sides.get(own)
                         .ratiosTo(figures)
-                        .forEach((name, ratio) -> figure("ratio." + name, ratio, "x", own + " / " + side));
+                        .forEach((name, ratio) -> figure("ratio." + side + "." + name, ratio, "x", own + " / " + side));
             }
         });
     }
@@ -156,6 +156,9 @@ final class StartBench {
                         "update.20",
                         untilRunning(() -> endpoint.update(name, "2"), () -> endpoint.running(name, "2"), 20));
             }
+            if (count == 20) {
+                settle();
+            }
             double gone = untilEnded(() -> endpoint.remove(name), () -> endpoint.alive(name) == 0);
             if (count == 20) {
                 figures.put("remove.20", gone);
@@ -192,9 +195,8 @@ final class StartBench {
         return Duration.between(begin, Collections.max(all)).toNanos() / 1e9;
     }
 
-    /** Seconds from just before the request, on a quiet machine, until the end is seen. */
+    /** Seconds from just before the request until the end is seen. */
     private double untilEnded(Request request, Question<Boolean> ended) throws IOException {
-        settle();
         long begin = nanoClock.getAsLong();
         request.send();
         await(ended, seen -> seen, END_POLL);
