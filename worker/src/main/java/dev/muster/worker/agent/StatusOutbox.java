@@ -28,14 +28,17 @@ final class StatusOutbox {
      */
     static final Duration INTERMEDIATE_DELAY = Duration.ofMillis(500);
 
+    /** How long other states wait for the tasks that are still on their way, so that many starts share one commit. */
+    static final Duration BATCH_DELAY = Duration.ofMillis(100);
+
     private final StateLock lock = new StateLock();
     private final Map<String, Waiting> pending = new LinkedHashMap<>();
     private final LongSupplier nanoTime;
 
-    /** When the next batch is due, if there is one. An urgent status takes all others along. */
+    /** When the next batch is due, if there is one. The first status that is due takes all others along. */
     private long due;
 
-    private record Waiting(TaskStatus status, long dueNanos) {}
+    private record Waiting(TaskStatus status, boolean intermediate, long dueNanos) {}
 
     /** @param nanoTime the clock for the delay of intermediate states */
     StatusOutbox(LongSupplier nanoTime) {
@@ -44,10 +47,11 @@ final class StatusOutbox {
 
     void offer(Task task, TaskStatus status) {
         try (var _ = lock.hold()) {
-            long deadline = nanoTime.getAsLong() + (isIntermediate(task, status) ? INTERMEDIATE_DELAY.toNanos() : 0);
+            boolean intermediate = isIntermediate(task, status);
+            long deadline = nanoTime.getAsLong() + (intermediate ? INTERMEDIATE_DELAY : BATCH_DELAY).toNanos();
             due = pending.isEmpty() ? deadline : earlier(due, deadline);
             // A task that is already waiting keeps its place.
-            pending.put(task.getId(), new Waiting(status, deadline));
+            pending.put(task.getId(), new Waiting(status, intermediate, deadline));
             lock.signalAll();
         }
     }
@@ -55,7 +59,7 @@ final class StatusOutbox {
     /** Blocks until there are statuses to send. They stay in the outbox until {@link #sent}. */
     List<UpdateTaskStatusRequest.Update> next() throws InterruptedException {
         try (var _ = lock.holdInterruptibly()) {
-            while (pending.isEmpty() || due - nanoTime.getAsLong() > 0) {
+            while (pending.isEmpty() || !isDue()) {
                 if (pending.isEmpty()) {
                     lock.await(() -> !pending.isEmpty());
                 } else {
@@ -74,6 +78,10 @@ final class StatusOutbox {
             }
             return batch;
         }
+    }
+
+    private boolean isDue() {
+        return due - nanoTime.getAsLong() <= 0 || pending.values().stream().noneMatch(Waiting::intermediate);
     }
 
     private static long earlier(long left, long right) {

@@ -2,6 +2,7 @@ package dev.muster.worker.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -10,7 +11,9 @@ import dev.muster.api.UpdateTaskStatusRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -135,7 +138,6 @@ class ReachingManagersTest {
         assertThat(outbox.size()).isZero();
     }
 
-    /** With a stopped clock, only urgent messages are sent. */
     @Test
     void anIntermediateStateIsSentWithTheNextOne() throws Exception {
         var now = new AtomicLong(Long.MAX_VALUE);
@@ -151,6 +153,7 @@ class ReachingManagersTest {
         });
         outbox.offer(task("a", TaskState.TASK_RUNNING), status(TaskState.TASK_STARTING));
         outbox.offer(task("b", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
+        now.addAndGet(StatusOutbox.BATCH_DELAY.toNanos());
         sender.join();
         var batch = batches.remove();
         assertThat(batch).containsExactly(update("a", TaskState.TASK_STARTING), update("b", TaskState.TASK_RUNNING));
@@ -169,6 +172,21 @@ class ReachingManagersTest {
         outbox.offer(task("a", TaskState.TASK_READY), status(TaskState.TASK_READY));
 
         assertThat(outbox.next()).containsExactly(update("a", TaskState.TASK_READY));
+    }
+
+    @Test
+    void aStartedTaskWaitsForOneThatIsStarting() throws Exception {
+        var outbox = new StatusOutbox(() -> 0);
+        outbox.offer(task("a", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
+        outbox.offer(task("b", TaskState.TASK_RUNNING), status(TaskState.TASK_STARTING));
+        var batch = new FutureTask<>(outbox::next);
+        var sender = Thread.ofPlatform().daemon().start(batch);
+        await().until(() -> batch.isDone() || sender.getState() == Thread.State.TIMED_WAITING);
+
+        outbox.offer(task("b", TaskState.TASK_RUNNING), status(TaskState.TASK_RUNNING));
+
+        assertThat(batch.get(30, TimeUnit.SECONDS))
+                .containsExactly(update("a", TaskState.TASK_RUNNING), update("b", TaskState.TASK_RUNNING));
     }
 
     @Test
