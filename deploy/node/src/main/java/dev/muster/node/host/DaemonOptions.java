@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Environment:",
             "      MUSTER_HEAP            Maximum heap size of the daemon, such as 2g or 800m (default: a quarter"
                     + " of the",
-            "                               host's, 512m to 4g). Managers hold the cluster's state in it, which may"
+            "                               host's, 512m to 8g). Managers hold the cluster's state in it, which may"
                     + " take",
             "                               almost half of the smallest manager's heap.",
             "      MUSTERD_JAVA_OPTS      More options for the Java runtime."
