@@ -33,7 +33,12 @@ tagged="(kernel|slow)&!cluster&$long"
 on_cluster="cluster&$long"
 
 of_simulation='manager[.]simulation[.].*'
-test_manager() { junit manager manager/core "$tagged" "(?!$of_simulation).*"; }
+# Only these get the optimizing compiler. They seal hundreds of MB, at 16 MB/s without it.
+sealing_much='manager[.](raft[.](SlowFollower|FullDisk)|assembly[.]FullDiskManagers)Test'
+test_manager() {
+    junit manager manager/core "$tagged" "(?!$of_simulation|$sealing_much).*"
+    junit manager-sealing manager/core "$tagged" "$sealing_much"
+}
 test_worker() { junit worker worker "$tagged" '.*'; }
 test_overlay() { junit overlay-net overlay-net "$tagged" '.*'; }
 
@@ -92,7 +97,8 @@ cluster_tutorial() {
     await_job test_package_build
     clusters tutorial 'tutorial[.].*'
 }
-cluster_life() { junit life integration-tests "$on_cluster" 'life[.].*'; }
+# The optimizing compiler would cost each start of a daemon six seconds of processor time.
+cluster_life() { MUSTERD_JAVA_OPTS="-XX:TieredStopAtLevel=1 ${MUSTERD_JAVA_OPTS:-}" junit life integration-tests "$on_cluster" 'life[.].*'; }
 cluster_others() {
     local module
     clusters others "(?!($of_clients|$of_managers|$of_packages)$).*"

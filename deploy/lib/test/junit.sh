@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # the caller sets what this needs
 # Runs and counts the Java tests. `mvn verify` runs those without a tag. The others run without Maven, so that several runs
-# can share one build. Needs $tree and $results; sourced after tally.sh and build.sh.
+# can share one build. Needs $tree, $results and $sealing_much; sourced after tally.sh and build.sh.
 
 # If more classes than this fail, the load of the other jobs is not the cause.
 max_classes_again=3
@@ -30,12 +30,16 @@ build_and_verify() {
 # launch NAME MODULE TAGS PATTERN [OPTION…]: runs the tests that match JUnit's tag expression, of the classes whose names match
 # after "dev.muster.". Writes $results/NAME/outcomes.
 launch() {
-    local folder=$results/$1 status=0
+    local folder=$results/$1 status=0 compiler=(-XX:TieredStopAtLevel=1)
+    if [[ $4 == "$sealing_much" || $4 =~ ^$sealing_much$ ]]; then
+        # As in bin/musterd.
+        compiler=('-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.'{GHASH,CounterMode}'::*,0.01')
+    fi
     mkdir -p "$folder"
     # A script's background jobs ignore SIGINT, and so would the commands that tests interrupt.
     # The class path is absolute, because tests hand it to programs that start in other directories.
     (cd "$tree/$2" && exec env --default-signal=INT,QUIT timeout --foreground --kill-after 30 40m "$JAVA_HOME/bin/java" -ea \
-        -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m \
+        -XX:+UseSerialGC "${compiler[@]}" -XX:ReservedCodeCacheSize=240m \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= \
         -Dmuster.seed="$seed" -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
         org.junit.platform.console.ConsoleLauncher execute \
