@@ -47,10 +47,13 @@ final class Dispatcher implements AutoCloseable {
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     /**
-     * The pause after a round of updates, for each node that was told something. So the leader sends at most 5,000 sets
-     * a second, each with all that has happened meanwhile, instead of spending its time on many small ones.
+     * The pause after a round of updates, for each node that was told something. A set and its confirmation cost the
+     * leader a quarter of that. So a busy cluster gets larger sets, and the leader keeps time for its other work.
      */
-    private static final Duration PAUSE_PER_NODE = Duration.ofNanos(200_000);
+    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(1);
+
+    /** A round for so few nodes needs no pause. */
+    private static final int FEW_NODES = 10;
 
     private final ClusterStates.Subscription updates;
     private final ClusterStates states;
@@ -118,7 +121,7 @@ final class Dispatcher implements AutoCloseable {
                         .orElse(0);
                 moveFeedsOn();
                 releaseStops();
-                var _ = closed.await(PAUSE_PER_NODE.toNanos() * told, TimeUnit.NANOSECONDS);
+                var _ = closed.await(PAUSE_PER_NODE.toNanos() * (told - FEW_NODES), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
