@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Derives Docker's events from changes of cluster objects. A change that a Docker client cannot see is not an event.
@@ -32,6 +33,8 @@ import java.util.TreeSet;
 final class ClusterEvents {
     private static final List<Kind> KINDS =
             List.of(Kind.KIND_NETWORK, Kind.KIND_SECRET, Kind.KIND_CONFIG, Kind.KIND_SERVICE, Kind.KIND_NODE);
+
+    private static final Set<String> LOCAL_TYPES = Set.of("container", "image", "volume");
 
     /**
      * One event.
@@ -43,7 +46,7 @@ final class ClusterEvents {
     record Event(String type, String action, String id, Map<String, String> attributes, Instant time) {
         /** Whether the event is about an object of this host, or about one of its containers in a network. */
         boolean local() {
-            return Set.of("container", "image", "volume").contains(type) || attributes.containsKey("container");
+            return LOCAL_TYPES.contains(type) || attributes.containsKey("container");
         }
 
         String scope() {
@@ -70,10 +73,10 @@ final class ClusterEvents {
     /**
      * An object as clients see it.
      *
-     * @param json without the fields that change with each write
+     * @param json without the fields that change with each write; only an update needs it
      * @param details the values whose changes an update event reports
      */
-    private record View(String name, Meta meta, ObjectNode json, Map<String, String> details) {}
+    private record View(String name, Meta meta, Supplier<ObjectNode> json, Map<String, String> details) {}
 
     private ClusterEvents() {}
 
@@ -87,9 +90,12 @@ final class ClusterEvents {
         for (Kind kind : KINDS) {
             for (String id : ids(kind, before, after, touched)) {
                 var key = new ObjectKey(kind, id);
-                var old = before.object(key).flatMap(ClusterEvents::view);
-                var current = after.object(key).flatMap(ClusterEvents::view);
-                event(key, old, current, now).ifPresent(events::add);
+                var old = before.object(key);
+                var current = after.object(key);
+                if (!old.equals(current)) {
+                    event(key, old.flatMap(ClusterEvents::view), current.flatMap(ClusterEvents::view), now)
+                            .ifPresent(events::add);
+                }
             }
         }
         events.sort(Comparator.comparing(Event::time));
@@ -136,7 +142,7 @@ final class ClusterEvents {
             var made = Timestamps.instant(current.meta().getCreatedAt());
             return Optional.of(event(key, "create", current, Map.of(), made));
         }
-        return before.filter(old -> !old.json().equals(current.json()))
+        return before.filter(old -> !old.json().get().equals(current.json().get()))
                 .map(old -> event(
                         key,
                         "update",
@@ -173,36 +179,39 @@ final class ClusterEvents {
                 Optional.of(view(
                         service.getSpec().getAnnotations().getName(),
                         service.getMeta(),
-                        ObjectJson.service(service, Optional.empty()),
+                        () -> ObjectJson.service(service, Optional.empty()),
                         details(service)));
             case Network network
             when !network.getPendingDelete() ->
                 Optional.of(view(
                         network.getSpec().getAnnotations().getName(),
                         network.getMeta(),
-                        ObjectJson.network(network),
+                        () -> ObjectJson.network(network),
                         Map.of()));
             case Node node ->
                 Optional.of(view(
-                        node.getDescription().getHostname(), node.getMeta(), ObjectJson.node(node), details(node)));
+                        node.getDescription().getHostname(),
+                        node.getMeta(),
+                        () -> ObjectJson.node(node),
+                        details(node)));
             case Secret secret ->
                 Optional.of(view(
                         secret.getSpec().getAnnotations().getName(),
                         secret.getMeta(),
-                        ObjectJson.secret(secret),
+                        () -> ObjectJson.secret(secret),
                         Map.of()));
             case Config config ->
                 Optional.of(view(
                         config.getSpec().getAnnotations().getName(),
                         config.getMeta(),
-                        ObjectJson.config(config),
+                        () -> ObjectJson.config(config),
                         Map.of()));
             default -> Optional.empty();
         };
     }
 
-    private static View view(String name, Meta meta, Json json, Map<String, String> details) {
-        return new View(name, meta, json.node().without(List.of("Version", "UpdatedAt")), details);
+    private static View view(String name, Meta meta, Supplier<Json> json, Map<String, String> details) {
+        return new View(name, meta, () -> json.get().node().without(List.of("Version", "UpdatedAt")), details);
     }
 
     private static Map<String, String> details(Service service) {

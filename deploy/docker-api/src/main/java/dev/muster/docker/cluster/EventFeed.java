@@ -1,7 +1,9 @@
 package dev.muster.docker.cluster;
 
+import com.google.protobuf.ByteString;
 import dev.muster.api.HostEvent;
 import dev.muster.docker.cluster.ClusterEvents.Event;
+import dev.muster.docker.request.DockerJson;
 import dev.muster.manager.state.ClusterStates;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
 public final class EventFeed implements AutoCloseable {
     /**
      * The number of events kept for clients that are slow or ask for the past. Enough for the deployment of a large
-     * stack, in about 2 MB.
+     * stack, in about 3 MB.
      */
     private static final int MAX_EVENTS = 4096;
 
@@ -36,6 +38,14 @@ public final class EventFeed implements AutoCloseable {
     /** How often the feed checks whether this node has become a manager or is no longer one. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+    /** An event with the line that all clients get for it. */
+    record Line(Event event, ByteString text) {
+        static Line of(Event event) {
+            return new Line(
+                    event, ByteString.copyFromUtf8(DockerJson.text(event.json().node()) + "\n"));
+        }
+    }
+
     private final Supplier<Optional<ClusterStates>> states;
     private final InstantSource clock;
 
@@ -44,7 +54,7 @@ public final class EventFeed implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final Deque<Event> events = new ArrayDeque<>();
+    private final Deque<Line> events = new ArrayDeque<>();
 
     /** The number of events so far, including those that are no longer kept. */
     private long count;
@@ -108,7 +118,7 @@ public final class EventFeed implements AutoCloseable {
                 updates = source.subscribe(MAX_STEPS);
                 followed = source;
                 beginning = clock.instant();
-                events.removeIf(event -> !event.local());
+                events.removeIf(line -> !line.event().local());
                 changed.signalAll();
             }
             return !closed;
@@ -123,13 +133,18 @@ public final class EventFeed implements AutoCloseable {
     }
 
     private void add(List<Event> more) {
+        if (more.isEmpty()) {
+            // Most changes are of tasks, which have no events. They must not wake the listeners.
+            return;
+        }
+        List<Line> lines = more.stream().map(Line::of).toList();
         lock.lock();
         try {
-            for (Event event : more) {
-                events.addLast(event);
+            for (Line line : lines) {
+                events.addLast(line);
                 count++;
                 if (events.size() > MAX_EVENTS) {
-                    beginning = events.removeFirst().time();
+                    beginning = events.removeFirst().event().time();
                 }
             }
             changed.signalAll();
@@ -159,7 +174,10 @@ public final class EventFeed implements AutoCloseable {
     private List<Event> since(Instant since) {
         List<Event> past = new ArrayList<>(ClusterEvents.since(followed.current(), since));
         past.removeIf(event -> event.time().isAfter(beginning) || kept(event));
-        events.stream().filter(event -> !event.time().isBefore(since)).forEach(past::add);
+        events.stream()
+                .map(Line::event)
+                .filter(event -> !event.time().isBefore(since))
+                .forEach(past::add);
         past.sort(Comparator.comparing(Event::time));
         return past;
     }
@@ -170,6 +188,7 @@ public final class EventFeed implements AutoCloseable {
     private boolean kept(Event derived) {
         return derived.time().equals(beginning)
                 && events.stream()
+                        .map(Line::event)
                         .anyMatch(event -> event.id().equals(derived.id())
                                 && event.action().equals(derived.action())
                                 && event.time().equals(derived.time()));
@@ -186,11 +205,11 @@ public final class EventFeed implements AutoCloseable {
         }
 
         /** The events since the last call. If there are none, waits for one until the timeout. */
-        List<Event> await(Duration timeout) throws InterruptedException {
+        List<Line> await(Duration timeout) throws InterruptedException {
             if (!past.isEmpty()) {
                 var earlier = past;
                 past = List.of();
-                return earlier;
+                return earlier.stream().map(Line::of).toList();
             }
             lock.lockInterruptibly();
             try {
@@ -198,9 +217,13 @@ public final class EventFeed implements AutoCloseable {
                 while (next == count && !closed && nanos > 0) {
                     nanos = changed.awaitNanos(nanos);
                 }
-                long unseen = Math.min(count - next, events.size());
+                var unseen = new Line[(int) Math.min(count - next, events.size())];
+                var newestFirst = events.descendingIterator();
+                for (int i = unseen.length - 1; i >= 0; i--) {
+                    unseen[i] = newestFirst.next();
+                }
                 next = count;
-                return events.stream().skip(events.size() - unseen).toList();
+                return List.of(unseen);
             } finally {
                 lock.unlock();
             }

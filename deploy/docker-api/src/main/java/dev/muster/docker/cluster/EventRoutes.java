@@ -1,15 +1,15 @@
 package dev.muster.docker.cluster;
 
+import com.google.protobuf.ByteString;
 import dev.muster.api.Filter;
 import dev.muster.docker.cluster.ClusterEvents.Event;
-import dev.muster.docker.request.DockerJson;
+import dev.muster.docker.cluster.EventFeed.Line;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Rule;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -71,18 +71,18 @@ public record EventRoutes(EventFeed feed, InstantSource clock) {
         }
     }
 
-    private static void write(OutputStream out, List<Event> events, List<Filter> filters, Instant until)
+    private static void write(OutputStream out, List<Line> lines, List<Filter> filters, Instant until)
             throws IOException {
-        var text = new ByteArrayOutputStream();
-        for (Event event : events) {
+        ByteString text = ByteString.EMPTY;
+        for (Line line : lines) {
+            Event event = line.event();
             if (!event.time().isAfter(until) && filters.stream().allMatch(filter -> matches(event, filter))) {
-                text.writeBytes(DockerJson.bytes(event.json().node()));
-                text.write('\n');
+                text = text.concat(line.text());
             }
         }
-        if (text.size() > 0) {
+        if (!text.isEmpty()) {
+            // The stream sends it at once. A flush would only wait for that, at the price of a change of threads.
             out.write(text.toByteArray());
-            out.flush();
         }
     }
 

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 
 /** Makes and writes the JSON of responses. */
 public final class DockerJson {
@@ -19,6 +21,15 @@ public final class DockerJson {
 
     public static ArrayNode array() {
         return MAPPER.createArrayNode();
+    }
+
+    /** The same as {@link #bytes}, as a string. */
+    public static String text(JsonNode json) {
+        try {
+            return new String(bytes(json), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public static byte[] bytes(JsonNode json) throws IOException {

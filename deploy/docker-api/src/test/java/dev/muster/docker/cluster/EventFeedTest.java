@@ -59,7 +59,8 @@ class EventFeedTest {
         while (taken.size() < count) {
             var events = listener.await(TIMEOUT);
             assertThat(events).as("after " + taken).isNotEmpty();
-            events.forEach(event -> taken.add(event.action() + " " + event.id()));
+            events.forEach(
+                    line -> taken.add(line.event().action() + " " + line.event().id()));
         }
         return taken;
     }
