@@ -19,8 +19,8 @@ public record UsageLink(LeaderLink link) implements LeaderUsage {
     private static final long CALL_MILLIS = 500;
 
     @Override
-    public Optional<LatestUsageResponse> latest() {
-        return ask(calls -> calls.latestUsage(LatestUsageRequest.getDefaultInstance()));
+    public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
+        return ask(calls -> calls.latestUsage(request));
     }
 
     @Override

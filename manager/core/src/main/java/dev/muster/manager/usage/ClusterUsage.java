@@ -1,6 +1,9 @@
 package dev.muster.manager.usage;
 
 import dev.muster.api.Ids;
+import dev.muster.api.LatestUsageRequest;
+import dev.muster.api.LatestUsageResponse;
+import dev.muster.api.NodeUsage;
 import dev.muster.api.Task;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryRequest.OnNode;
@@ -26,6 +29,11 @@ import java.util.stream.IntStream;
  */
 public final class ClusterUsage {
     private static final Duration KEPT = Duration.ofSeconds(2);
+
+    private static final LatestUsageRequest LATEST = LatestUsageRequest.newBuilder()
+            .setMaxTasks(UsageCopier.TASKS_PER_CALL)
+            .setAllNodes(true)
+            .build();
 
     /** Nodes whose history is kept for a reader that asks again. */
     private static final int HISTORIES = 64;
@@ -68,10 +76,21 @@ public final class ClusterUsage {
     /** The latest usage of all nodes. */
     public synchronized UsageView latest() {
         if (old(latest)) {
-            var response = leader.latest().orElseGet(own::latest);
-            latest = new Kept<>(UsageView.of(response), nanoTime.getAsLong());
+            var view = leader.latest(LATEST).map(this::completed).orElseGet(() -> UsageView.of(own.latest()));
+            latest = new Kept<>(view, nanoTime.getAsLong());
         }
         return latest.value();
+    }
+
+    /** Takes the tasks that the leader has left out from this manager's copy, which is some seconds older. */
+    private UsageView completed(LatestUsageResponse response) {
+        String lastWhole = response.getLastWholeNodeId();
+        Map<String, NodeUsage> tasks = new HashMap<>(response.getNodesMap());
+        if (!lastWhole.isEmpty()) {
+            tasks.replaceAll(
+                    (id, usage) -> id.compareTo(lastWhole) > 0 ? own.copied(id).orElse(usage) : usage);
+        }
+        return new UsageView(response.getNodesMap(), tasks);
     }
 
     /** The last 24 hours of a node in steps of five minutes, oldest first; without the time in which it was silent. */

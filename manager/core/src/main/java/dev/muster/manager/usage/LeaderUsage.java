@@ -1,5 +1,6 @@
 package dev.muster.manager.usage;
 
+import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.TaskUsageHistoryRequest;
 import dev.muster.api.TaskUsageHistoryResponse;
@@ -14,7 +15,7 @@ public interface LeaderUsage {
     /** For a manager that has no other manager to ask. */
     LeaderUsage NOBODY = new LeaderUsage() {
         @Override
-        public Optional<LatestUsageResponse> latest() {
+        public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
             return Optional.empty();
         }
 
@@ -30,7 +31,7 @@ public interface LeaderUsage {
     };
 
     /** Empty if this manager leads itself, none does, or it does not answer in time. */
-    Optional<LatestUsageResponse> latest();
+    Optional<LatestUsageResponse> latest(LatestUsageRequest request);
 
     /** The history of one node; empty in the same cases. */
     Optional<UsageHistoryResponse> history(String nodeId);

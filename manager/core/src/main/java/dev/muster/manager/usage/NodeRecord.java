@@ -1,8 +1,11 @@
 package dev.muster.manager.usage;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskUsageHistoryResponse;
 import dev.muster.api.UsageHistoryResponse.Point;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +19,17 @@ final class NodeRecord {
      */
     private static final int MAX_TASKS = 10_000;
 
+    /** The history of ended tasks is kept for this many, or for as many as run. The oldest go first. */
+    static final int MIN_ENDED_TASKS = 100;
+
+    /** A copy is out of date when two rounds of copying have failed. */
+    private static final int COPY_SECONDS = 3 * UsageCopier.PERIOD_SECONDS;
+
     private final NodeHistory history = new NodeHistory();
     private final Map<Long, TaskRecord> tasks = new HashMap<>();
     private int taskStep = -1;
     private NodeUsage latest = NodeUsage.getDefaultInstance();
+    private NodeUsage copied = NodeUsage.getDefaultInstance();
     private int reportedSecond;
     private int freshUntil = -1;
     private boolean filled;
@@ -31,6 +41,7 @@ final class NodeRecord {
      */
     synchronized void report(int second, int freshUntil, NodeUsage change, boolean whole) {
         this.freshUntil = freshUntil;
+        copied = NodeUsage.getDefaultInstance();
         if (whole) {
             latest = isValid(change) ? change : NodeUsage.getDefaultInstance();
         } else if (!change.equals(NodeUsage.getDefaultInstance()) && isValid(change)) {
@@ -39,8 +50,17 @@ final class NodeRecord {
         note(second, latest);
     }
 
-    /** Adds to the history only: the latest report is one that this manager has heard itself. */
-    synchronized void note(int second, NodeUsage usage) {
+    /** Takes the leader's report. It is not the latest report, which is one that this manager has heard itself. */
+    synchronized void copy(int second, NodeUsage usage) {
+        copied = isValid(usage) ? usage : NodeUsage.getDefaultInstance();
+        note(second, usage);
+    }
+
+    synchronized Optional<NodeUsage> copied(int second) {
+        return Optional.of(copied).filter(_ -> second - reportedSecond <= COPY_SECONDS);
+    }
+
+    private void note(int second, NodeUsage usage) {
         reportedSecond = second;
         if (usage.getMemoryKib() > 0 && isValid(usage)) {
             history.note(second, usage);
@@ -68,12 +88,19 @@ final class NodeRecord {
             return;
         }
         taskStep = step;
-        tasks.values().removeIf(task -> task.isOver(step));
         for (int i = 0; i < usage.getTasksCount(); i++) {
-            if (tasks.size() < MAX_TASKS || tasks.containsKey(usage.getTasks(i))) {
-                tasks.computeIfAbsent(usage.getTasks(i), _ -> new TaskRecord())
-                        .note(step, usage.getTaskCpuPercent(i), usage.getTaskMemoryKib(i));
-            }
+            tasks.computeIfAbsent(usage.getTasks(i), _ -> new TaskRecord())
+                    .note(step, usage.getTaskCpuPercent(i), usage.getTaskMemoryKib(i));
+        }
+        tasks.values().removeIf(task -> task.isOver(step));
+        int surplus = tasks.size() - usage.getTasksCount() - Math.max(MIN_ENDED_TASKS, usage.getTasksCount());
+        if (surplus > 0) {
+            tasks.keySet().stream()
+                    .sorted(Comparator.comparingInt(
+                            task -> requireNonNull(tasks.get(task)).lastStep()))
+                    .limit(surplus)
+                    .toList()
+                    .forEach(tasks::remove);
         }
     }
 
@@ -98,7 +125,7 @@ final class NodeRecord {
         for (int i = 0; i < change.getTasksCount(); i++) {
             changed.put(change.getTasks(i), i);
         }
-        var next = change.toBuilder().clearTasks().clearTaskCpuPercent().clearTaskMemoryKib();
+        var next = withoutTasks(change);
         for (int i = 0; i < before.getTasksCount(); i++) {
             if (!changed.containsKey(before.getTasks(i))) {
                 add(next, before, i);
@@ -110,6 +137,10 @@ final class NodeRecord {
             }
         }
         return next.build();
+    }
+
+    static NodeUsage.Builder withoutTasks(NodeUsage usage) {
+        return usage.toBuilder().clearTasks().clearTaskCpuPercent().clearTaskMemoryKib();
     }
 
     private static void add(NodeUsage.Builder to, NodeUsage from, int place) {

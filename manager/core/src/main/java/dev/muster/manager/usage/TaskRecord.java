@@ -4,7 +4,7 @@ import dev.muster.api.TaskUsageHistoryResponse.Points;
 
 /**
  * The resource usage of one task, at regular steps over the last 15 minutes. The record stays that long after the task
- * has ended, because people look for a task's usage before it failed. A ring of numbers: there are a hundred thousand
+ * has ended, because people look for a task's usage before it failed. A ring of numbers: there can be a million
  * of these. One thread at a time.
  */
 final class TaskRecord {
@@ -25,6 +25,10 @@ final class TaskRecord {
         last = step;
         memoryKib[step % STEPS] = Math.clamp(kib, 1, Integer.MAX_VALUE);
         cpuPercent[step % STEPS] = (char) Math.min(cpu, Character.MAX_VALUE);
+    }
+
+    int lastStep() {
+        return last;
     }
 
     /** Whether all that it knows is older than 15 minutes. */

@@ -2,6 +2,7 @@ package dev.muster.manager.usage;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.muster.api.LatestUsageRequest;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +12,10 @@ public final class UsageCopier implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(UsageCopier.class.getName());
 
     /** Shorter than a step of a task's history, so that no step is left out. */
-    private static final int PERIOD_SECONDS = 20;
+    static final int PERIOD_SECONDS = 20;
+
+    /** About 300 KB, which a busy leader sends well within the time limit of a call. */
+    static final int TASKS_PER_CALL = 20_000;
 
     private static final int FIRST_SECONDS = 3;
 
@@ -22,6 +26,9 @@ public final class UsageCopier implements AutoCloseable {
     private final LeaderUsage leader;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("usage-copier").factory());
+
+    /** A round that fails is continued by the next one, so that the last nodes get their turn. */
+    private String copiedUpTo = "";
 
     public UsageCopier(UsageStore own, LeaderUsage leader) {
         this.own = own;
@@ -42,11 +49,15 @@ public final class UsageCopier implements AutoCloseable {
 
     /** One round. It does nothing on the leader, and while there is none. */
     void copy() {
-        var latest = leader.latest();
-        if (latest.isEmpty()) {
-            return;
-        }
-        latest.get().getNodesMap().forEach(own::copy);
+        var request = LatestUsageRequest.newBuilder().setMaxTasks(TASKS_PER_CALL);
+        do {
+            var part = leader.latest(request.setAfterNodeId(copiedUpTo).build());
+            if (part.isEmpty()) {
+                return;
+            }
+            part.get().getNodesMap().forEach(own::copy);
+            copiedUpTo = part.get().getLastWholeNodeId();
+        } while (!copiedUpTo.isEmpty());
         for (String nodeId : own.notFilled(HISTORIES_PER_ROUND)) {
             var history = leader.history(nodeId);
             if (history.isEmpty()) {

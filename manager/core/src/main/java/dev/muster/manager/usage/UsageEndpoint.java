@@ -25,7 +25,7 @@ public final class UsageEndpoint extends UsagesGrpc.UsagesImplBase {
 
     @Override
     public void latestUsage(LatestUsageRequest request, StreamObserver<LatestUsageResponse> observer) {
-        answer(observer, store::latest);
+        answer(observer, () -> store.latest(request));
     }
 
     @Override

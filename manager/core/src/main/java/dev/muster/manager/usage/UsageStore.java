@@ -1,6 +1,7 @@
 package dev.muster.manager.usage;
 
 import dev.muster.api.HeartbeatRequest;
+import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.TaskUsageHistoryRequest;
@@ -9,7 +10,9 @@ import dev.muster.api.UsageHistoryResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
@@ -19,7 +22,7 @@ public final class UsageStore {
     private static final int CLEARING_SECONDS = 60;
     private static final int KEPT_SECONDS = NodeHistory.STEPS * NodeHistory.STEP_SECONDS;
 
-    private final Map<String, NodeRecord> nodes = new ConcurrentHashMap<>();
+    private final NavigableMap<String, NodeRecord> nodes = new ConcurrentSkipListMap<>();
     private final LongSupplier nanoTime;
     private final long beginNanos;
     private final AtomicInteger cleared = new AtomicInteger();
@@ -43,7 +46,12 @@ public final class UsageStore {
     /** Adds the leader's latest report of a node to its history. */
     void copy(String nodeId, NodeUsage usage) {
         int now = second();
-        record(nodeId, now).note(now, usage);
+        record(nodeId, now).copy(now, usage);
+    }
+
+    /** The node's report from the last rounds of copying. */
+    Optional<NodeUsage> copied(String nodeId) {
+        return Optional.ofNullable(nodes.get(nodeId)).flatMap(node -> node.copied(second()));
     }
 
     /** Nodes whose earlier history has not been fetched from a leader yet. */
@@ -73,9 +81,29 @@ public final class UsageStore {
 
     /** The latest usage of every node that is reporting. */
     LatestUsageResponse latest() {
+        return latest(LatestUsageRequest.getDefaultInstance());
+    }
+
+    LatestUsageResponse latest(LatestUsageRequest request) {
         int now = second();
         var latest = LatestUsageResponse.newBuilder();
-        nodes.forEach((id, node) -> node.latest(now).ifPresent(usage -> latest.putNodes(id, usage)));
+        long room = request.getMaxTasks() == 0 ? Long.MAX_VALUE : Integer.toUnsignedLong(request.getMaxTasks());
+        for (var node : nodes.tailMap(request.getAfterNodeId(), false).entrySet()) {
+            var usage = node.getValue().latest(now);
+            if (usage.isEmpty()) {
+                continue;
+            }
+            if (room > 0) {
+                latest.putNodes(node.getKey(), usage.get());
+                room -= usage.get().getTasksCount();
+                latest.setLastWholeNodeId(room > 0 ? "" : node.getKey());
+            } else if (request.getAllNodes()) {
+                latest.putNodes(
+                        node.getKey(), NodeRecord.withoutTasks(usage.get()).build());
+            } else {
+                break;
+            }
+        }
         return latest.build();
     }
 

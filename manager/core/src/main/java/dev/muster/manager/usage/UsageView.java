@@ -11,10 +11,11 @@ import java.util.Optional;
  * The resource usage of nodes and their running tasks at one moment, rounded to within 2 %. Immutable.
  *
  * @param nodes by node id; without nodes that are silent
+ * @param tasks the reports in which the tasks of these nodes are found
  */
-public record UsageView(Map<String, NodeUsage> nodes) {
+public record UsageView(Map<String, NodeUsage> nodes, Map<String, NodeUsage> tasks) {
     /** The view without any reports. */
-    public static final UsageView NOTHING = new UsageView(Map.of());
+    public static final UsageView NOTHING = new UsageView(Map.of(), Map.of());
 
     private static final int BYTES_PER_KIB = 1024;
 
@@ -26,7 +27,7 @@ public record UsageView(Map<String, NodeUsage> nodes) {
     public record TaskUsage(int cpuPercent, long memoryBytes) {}
 
     static UsageView of(LatestUsageResponse latest) {
-        return new UsageView(latest.getNodesMap());
+        return new UsageView(latest.getNodesMap(), latest.getNodesMap());
     }
 
     public Optional<NodeUsage> node(String nodeId) {
@@ -37,7 +38,7 @@ public record UsageView(Map<String, NodeUsage> nodes) {
     public Optional<TaskUsage> task(Task task) {
         long number = Ids.number(task.getId());
         // Nodes have tens of tasks, and pages show a hundred, so no index of all tasks is needed.
-        var node = nodes.getOrDefault(task.getNodeId(), NodeUsage.getDefaultInstance());
+        var node = tasks.getOrDefault(task.getNodeId(), NodeUsage.getDefaultInstance());
         for (int i = 0; i < node.getTasksCount(); i++) {
             if (node.getTasks(i) == number) {
                 return Optional.of(new TaskUsage(node.getTaskCpuPercent(i), node.getTaskMemoryKib(i) * BYTES_PER_KIB));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.Ids;
+import dev.muster.api.LatestUsageRequest;
 import dev.muster.api.LatestUsageResponse;
 import dev.muster.api.NodeUsage;
 import dev.muster.api.Task;
@@ -69,7 +70,7 @@ class UsageStoreTest {
         }
 
         @Override
-        public Optional<LatestUsageResponse> latest() {
+        public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
             asked.incrementAndGet();
             return answer;
         }
@@ -135,8 +136,10 @@ class UsageStoreTest {
     /** The leader's store, as a follower reaches it. */
     private record Reached(UsageStore store) implements LeaderUsage {
         @Override
-        public Optional<LatestUsageResponse> latest() {
-            return Optional.of(store.latest());
+        public Optional<LatestUsageResponse> latest(LatestUsageRequest request) {
+            var answer = store.latest(request);
+            assertThat(answer.getSerializedSize()).isLessThan(400_000);
+            return Optional.of(answer);
         }
 
         @Override
@@ -210,6 +213,45 @@ class UsageStoreTest {
         }
         assertThat(cluster().history(List.of(task("a"))).get("a")).hasSize(30);
         assertThat(cluster().history(List.of(task("b")))).isEmpty();
+    }
+
+    @Test
+    void aFollowerGetsManyTasksInSmallAnswers() {
+        for (int node = 0; node < 50; node++) {
+            var usage = usage(node, 100);
+            for (int task = 0; task < 1000; task++) {
+                with(usage, node + "." + task, task, 100);
+            }
+            report("node" + node, usage, true);
+        }
+        var follower = new UsageStore(nanos::get);
+        try (var copier = new UsageCopier(follower, new Reached(store))) {
+            copier.copy();
+        }
+        report("node9", usage(77, 100), false);
+
+        var usage = new ClusterUsage(follower, new Reached(store), () -> NOW, nanos::get);
+
+        assertThat(usage.latest().node("node9").orElseThrow().getCpuPercent()).isEqualTo(77);
+        for (int node = 0; node < 50; node++) {
+            var task = task(node + ".5").toBuilder().setNodeId("node" + node).build();
+            assertThat(usage.latest().task(task)).contains(new TaskUsage(5, 100 * 1024));
+        }
+    }
+
+    @Test
+    void forgetsTheOldestOfTooManyEndedTasks() {
+        for (int step = 0; step < 4; step++) {
+            var usage = usage(1, 100);
+            for (int task = 0; task < NodeRecord.MIN_ENDED_TASKS / 2; task++) {
+                with(usage, step + "." + task, 1, 100);
+            }
+            report("node1", usage, true);
+            pass(30);
+        }
+
+        assertThat(cluster().history(List.of(task("0.7"), task("1.7"), task("3.7"))))
+                .containsOnlyKeys("1.7", "3.7");
     }
 
     @Test
