@@ -13,6 +13,7 @@ import dev.muster.api.Network;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.api.SubnetUse;
+import dev.muster.api.Task;
 import dev.muster.api.Timestamps;
 import dev.muster.docker.form.NetworkForms;
 import dev.muster.docker.request.DockerRequest;
@@ -127,14 +128,31 @@ record NetworkRoutes(NodeNetworks here, InstantSource clock) {
             json.put("Status", status(found.getSubnetsList()));
         }
         if (request.isOn("verbose")) {
-            use.addServices(
-                    json,
-                    calls.call(ControlCalls.listServices(), ListServicesRequest.getDefaultInstance())
-                            .getServicesList(),
-                    calls.call(ControlCalls.listTasks(), ListTasksRequest.getDefaultInstance())
-                            .getTasksList());
+            addServices(calls, use, json);
         }
         return json.node();
+    }
+
+    private static void addServices(Calls calls, NetworkUse use, Json json) {
+        var members = ListTasksRequest.newBuilder()
+                .addFilters(Filter.newBuilder()
+                        .setKey("_network")
+                        .addValues(use.network().getId()));
+        var tasks = calls.call(ControlCalls.listTasks(), members.build()).getTasksList();
+        var owners = ListServicesRequest.newBuilder()
+                .addFilters(Filter.newBuilder()
+                        .setKey("id")
+                        .addAllValues(tasks.stream()
+                                .map(Task::getServiceId)
+                                .distinct()
+                                .toList()));
+        use.addServices(
+                json,
+                tasks.isEmpty()
+                        ? List.of()
+                        : calls.call(ControlCalls.listServices(), owners.build())
+                                .getServicesList(),
+                tasks);
     }
 
     private static JsonNode create(Calls calls, DockerRequest request) {

@@ -105,6 +105,7 @@ record NetworkUse(Network network, List<Node> nodes) {
     }
 
     private static String bare(String addressWithPrefix) {
-        return addressWithPrefix.replaceFirst("/.*", "");
+        int slash = addressWithPrefix.indexOf('/');
+        return slash < 0 ? addressWithPrefix : addressWithPrefix.substring(0, slash);
     }
 }

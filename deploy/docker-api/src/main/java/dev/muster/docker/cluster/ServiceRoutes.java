@@ -13,6 +13,7 @@ import dev.muster.api.PortAddresses;
 import dev.muster.api.RemoveServiceRequest;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.Task;
 import dev.muster.api.UpdateServiceRequest;
 import dev.muster.api.UpdateServiceRequest.AuthFrom;
 import dev.muster.docker.form.ServiceForms;
@@ -20,8 +21,10 @@ import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpFailure;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.Rule;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Services and their tasks. */
@@ -63,7 +66,7 @@ final class ServiceRoutes {
             var response = calls.call(
                     ControlCalls.getTask(),
                     GetTaskRequest.newBuilder().setId(request.id()).build());
-            return taskForms(calls)
+            return taskForms(calls, List.of(response.getTask()))
                     .of(response.getTask(), _ -> response.getRevision())
                     .node();
         });
@@ -162,14 +165,23 @@ final class ServiceRoutes {
         var response = calls.call(
                 ControlCalls.listTasks(),
                 ListTasksRequest.newBuilder().addAllFilters(request.filters()).build());
-        var forms = taskForms(calls);
+        var forms = taskForms(calls, response.getTasksList());
         return response.getTasksList().stream()
                 .map(task ->
                         forms.of(task, id -> response.getRevisionsOrDefault(id, ServiceRevision.getDefaultInstance())));
     }
 
-    private static TaskJson taskForms(Calls calls) {
-        return new TaskJson(calls.call(ControlCalls.listNetworks(), ListNetworksRequest.getDefaultInstance())
-                .getNetworksList());
+    private static TaskJson taskForms(Calls calls, List<Task> tasks) {
+        Set<String> ids = new HashSet<>();
+        for (Task task : tasks) {
+            task.getNetworksList().forEach(attachment -> ids.add(attachment.getNetworkId()));
+        }
+        var request = ListNetworksRequest.newBuilder()
+                .addFilters(Filter.newBuilder().setKey("id").addAllValues(ids))
+                .build();
+        return new TaskJson(
+                ids.isEmpty()
+                        ? List.of()
+                        : calls.call(ControlCalls.listNetworks(), request).getNetworksList());
     }
 }

@@ -1,6 +1,9 @@
 package dev.muster.docker.cluster;
 
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.api.Ids;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
@@ -9,6 +12,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStatus;
 import dev.muster.docker.form.ServiceForms;
 import dev.muster.docker.form.SharedForms;
+import dev.muster.docker.request.DockerJson;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +20,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The Docker form of the tasks in one response. Each task repeats its spec and its networks, so their forms are made once and shared. One
- * thread.
+ * The Docker form of the tasks in one response. Each task repeats its spec and its networks, so these are
+ * written once and copied. One thread.
  */
 final class TaskJson {
+    /** Limits the memory of one response. Forms that do not fit are made for each task. */
+    private static final int MAX_KEPT_CHARS = 8 << 20;
+
     private final Map<String, Network> networks;
     private final Map<String, JsonNode> specForms = new HashMap<>();
-    private final Map<String, Json> networkForms = new HashMap<>();
+    private final Map<String, JsonNode> networkForms = new HashMap<>();
+    private long keptChars;
 
     TaskJson(List<Network> networks) {
         this.networks = networks.stream().collect(Collectors.toMap(Network::getId, Function.identity()));
@@ -30,7 +38,8 @@ final class TaskJson {
 
     /** @param revisions finds a revision by its id */
     Json of(Task task, Function<String, ServiceRevision> revisions) {
-        var spec = specForms.computeIfAbsent(
+        var spec = shared(
+                specForms,
                 Ids.revision(task),
                 id -> ServiceForms.TASK.write(revisions.apply(id).getTask()));
         Json json = ObjectJson.identity(task.getId(), task.getMeta())
@@ -47,6 +56,21 @@ final class TaskJson {
             json.put("JobIteration", Json.object().put("Index", task.getJobIteration()));
         }
         return json.orNull("Volumes", List.of());
+    }
+
+    private JsonNode shared(Map<String, JsonNode> kept, String id, Function<String, JsonNode> make) {
+        JsonNode form = kept.get(id);
+        if (form != null) {
+            return form;
+        }
+        if (keptChars >= MAX_KEPT_CHARS) {
+            return make.apply(id);
+        }
+        String text = DockerJson.text(make.apply(id));
+        keptChars += text.length();
+        form = new POJONode(new RawValue(new SerializedString(text)));
+        kept.put(id, form);
+        return form;
     }
 
     private static Json status(TaskStatus status, String note) {
@@ -68,11 +92,12 @@ final class TaskJson {
     }
 
     private Json attachment(NetworkAttachment attachment) {
-        var network = networkForms.computeIfAbsent(
+        var network = shared(
+                networkForms,
                 attachment.getNetworkId(),
                 id -> networks.containsKey(id)
-                        ? ObjectJson.swarmNetwork(networks.get(id))
-                        : Json.object().put("ID", id));
+                        ? ObjectJson.swarmNetwork(networks.get(id)).node()
+                        : Json.object().put("ID", id).node());
         var addresses = attachment.getAddress6().isEmpty()
                 ? List.of(attachment.getAddress())
                 : List.of(attachment.getAddress(), attachment.getAddress6());

@@ -161,9 +161,9 @@ public final class Networks {
 
     public ListNetworksResponse list(ListNetworksRequest request) {
         var state = transactions.read();
+        var named = Filters.of(request.getFiltersList(), FILTERS).withId(state.networks());
         return ListNetworksResponse.newBuilder()
-                .addAllNetworks(
-                        select(state.networks().values(), request.getFiltersList(), network -> unused(state, network)))
+                .addAllNetworks(select(named, request.getFiltersList(), network -> unused(state, network)))
                 .build();
     }
 

@@ -71,9 +71,8 @@ public final class Nodes {
     public ListNodesResponse list(ListNodesRequest request) {
         var filters = Filters.of(request.getFiltersList(), FILTERS);
         var response = ListNodesResponse.newBuilder();
-        for (var node : transactions.read().nodes().values()) {
-            if (filters.prefix("id", node.getId())
-                    && filters.namePrefix("name", node.getDescription().getHostname())
+        for (var node : filters.withId(transactions.read().nodes())) {
+            if (filters.namePrefix("name", node.getDescription().getHostname())
                     && filters.labels("label", node.getDescription().getEngineLabelsMap())
                     && filters.labels(
                             "node.label", node.getSpec().getAnnotations().getLabelsMap())

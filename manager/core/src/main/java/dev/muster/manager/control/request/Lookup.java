@@ -13,6 +13,7 @@ import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -160,13 +161,18 @@ public final class Lookup {
         if (prefix.isEmpty()) {
             return found;
         }
-        // No id holds a character above 'z'.
-        for (var object : objects.subMap(prefix, prefix + "\uffff").values()) {
+        for (var object : withPrefix(objects, prefix)) {
             if (there.test(object)) {
                 found.add(object);
             }
         }
         return found;
+    }
+
+    /** The objects whose ids begin with the prefix, by id. */
+    public static <T> Collection<T> withPrefix(SortedMap<String, T> objects, String prefix) {
+        // No id holds a character above 'z'.
+        return objects.subMap(prefix, prefix + "\uffff").values();
     }
 
     private static <T> T required(String kind, String reference, List<T> found) {

@@ -39,7 +39,9 @@ public final class Redaction {
     }
 
     public static ServiceRevision shown(ServiceRevision revision) {
-        return revision.toBuilder().setTask(shown(revision.getTask())).build();
+        return revision.getTask().getContainer().hasPull()
+                ? revision.toBuilder().setTask(shown(revision.getTask())).build()
+                : revision;
     }
 
     public static Cluster shown(Cluster cluster) {

@@ -149,10 +149,9 @@ public final class Services {
         var filters = Filters.of(request.getFiltersList(), FILTERS);
         var state = transactions.read();
         var response = ListServicesResponse.newBuilder();
-        for (var service : state.services().values()) {
+        for (var service : filters.withId(state.services())) {
             var annotations = service.getSpec().getAnnotations();
             if (!service.getPendingDelete()
-                    && filters.prefix("id", service.getId())
                     && filters.namePrefix("name", annotations.getName())
                     && filters.labels("label", annotations.getLabelsMap())
                     && filters.word("mode", Replicas.mode(service.getSpec()), MODES)

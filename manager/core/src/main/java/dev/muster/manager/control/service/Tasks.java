@@ -10,38 +10,21 @@ import dev.muster.api.ReplaceTaskRequest;
 import dev.muster.api.ReplaceTaskResponse;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
-import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.control.request.ControlFailure;
-import dev.muster.manager.control.request.Filters;
 import dev.muster.manager.control.request.Lookup;
 import dev.muster.manager.control.request.Redaction;
 import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.placement.ReplaceRule;
-import dev.muster.manager.revision.Dirtiness;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.SlotNames;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads tasks, and asks for their replacement. */
 public final class Tasks {
-    private static final Set<String> FILTERS =
-            Set.of("id", "name", "label", "service", "node", "desired-state", "_up-to-date", "runtime");
-    private static final Set<String> STATES = Stream.of(TaskState.values())
-            .filter(state -> state != TaskState.UNRECOGNIZED)
-            .map(TaskStates::display)
-            .collect(Collectors.toUnmodifiableSet());
-    private static final Set<String> RUNTIMES = Set.of("container", "plugin", "attachment");
 
     /** The move loop creates the new task at once, unless other tasks of the service have to move first. */
     private static final Duration NEW_TASK_WAIT = Duration.ofSeconds(2);
@@ -62,25 +45,13 @@ public final class Tasks {
     }
 
     public ListTasksResponse list(ListTasksRequest request) {
-        var filters = Filters.of(request.getFiltersList(), FILTERS);
         var state = transactions.read();
-        var services = new HashSet<String>();
-        filters.values("service").forEach(value -> services.add(Lookup.serviceId(state, value)));
-        var nodes = new HashSet<String>();
-        filters.values("node").forEach(value -> nodes.addAll(Lookup.nodeIds(state, value)));
         var response = ListTasksResponse.newBuilder();
-        var revisions = new TreeMap<String, ServiceRevision>();
-        var candidates = filters.has("service")
-                ? tasks(services, state::tasksByService)
-                : filters.has("node")
-                        ? tasks(nodes, node -> state.tasksByNode(node).values())
-                        : state.tasks().values();
-        for (var task : candidates) {
-            if ((!filters.has("node") || nodes.contains(task.getNodeId())) && matches(filters, state, task)) {
-                response.addTasks(shown(state, task));
-                revisions.computeIfAbsent(Ids.revision(task), id -> Redaction.shown(state.revision(task)));
-            }
-        }
+        var revisions = new HashMap<String, ServiceRevision>();
+        new TaskFilter(request.getFiltersList(), state).tasks().forEach(task -> {
+            response.addTasks(shown(state, task));
+            revisions.computeIfAbsent(Ids.revision(task), _ -> Redaction.shown(state.revision(task)));
+        });
         return response.putAllRevisions(revisions).build();
     }
 
@@ -128,39 +99,5 @@ public final class Tasks {
         return task.toBuilder()
                 .setStatus(task.getStatus().toBuilder().setErr(err))
                 .build();
-    }
-
-    /** Uses an index: a cluster may have a hundred thousand tasks, but a node only a few. */
-    private static Collection<Task> tasks(Set<String> owners, Function<String, Collection<Task>> index) {
-        return owners.stream().map(index).flatMap(Collection::stream).toList();
-    }
-
-    private static boolean matches(Filters filters, ClusterState state, Task task) {
-        return filters.prefix("id", task.getId())
-                && (!filters.has("name") || filters.namePrefix("name", name(task)))
-                && (!filters.has("label") || filters.labels("label", labels(state, task)))
-                && filters.word("desired-state", TaskStates.display(task.getDesiredState()), STATES)
-                && filters.word("runtime", "container", RUNTIMES)
-                && (!filters.has("_up-to-date") || upToDate(state, task));
-    }
-
-    /** {@code web.1}; for a global service {@code web.NODE}. */
-    private static String name(Task task) {
-        return task.getServiceName() + "."
-                + (task.getSlot() == 0 && !task.getNodeId().isEmpty()
-                        ? task.getNodeId()
-                        : Long.toUnsignedString(task.getSlot()));
-    }
-
-    private static Map<String, String> labels(ClusterState state, Task task) {
-        return state.service(task.getServiceId())
-                .map(service -> service.getSpec().getAnnotations().getLabelsMap())
-                .orElseGet(() -> state.revision(task).getServiceLabelsMap());
-    }
-
-    private static boolean upToDate(ClusterState state, Task task) {
-        return state.service(task.getServiceId())
-                .map(service -> !Dirtiness.dirty(service, task, state.revision(task), state.node(task.getNodeId())))
-                .orElse(false);
     }
 }

@@ -8,6 +8,8 @@ import dev.muster.api.Filter;
 import dev.muster.api.GetServiceRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListTasksRequest;
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
@@ -20,6 +22,8 @@ import dev.muster.rpc.RpcCode;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceListsTest {
     private final ControlFixture fixture = new ControlFixture();
@@ -119,6 +123,43 @@ class ServiceListsTest {
                         .build());
         assertThat(tasks.getTasksList()).extracting(Task::getId).containsExactly("t1", "t2");
         assertThat(tasks.getRevisionsMap()).containsOnlyKeys(service.getId() + ".1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "id, b a1 a, a1 a2 b1",
+        "id, a2 c, a2",
+        "name, WE, a1 a2 b1",
+        "name, web.2, a1",
+        "name, webhook., a2",
+        "label, tier=front, a1 b1",
+        "desired-state, shutdown ready, b1",
+        "desired-state, running, a1 a2",
+        "_network, n1, a2"
+    })
+    void listsTheTasksOfAFilterOnceAndById(String key, String values, String expected) {
+        var labelled = spec("web", "nginx");
+        labelled.getAnnotationsBuilder().putLabels("tier", "front");
+        var web = fixture.service(labelled);
+        var hook = fixture.service(spec("webhook", "nginx"));
+        var running = TaskState.TASK_RUNNING;
+        fixture.change(
+                changes -> changes.create(Network.newBuilder().setId("n1").build())
+                        .create(task(web, "b1", 1, TaskState.TASK_SHUTDOWN, running))
+                        .create(task(web, "a1", 2, running, running))
+                        .create(task(hook, "a2", 1, running, running).toBuilder()
+                                .setServiceName("webhook")
+                                .addNetworks(NetworkAttachment.newBuilder()
+                                        .setNetworkId("n1")
+                                        .setAddress("10.0.0.2/24"))
+                                .build()));
+
+        var tasks = control.tasks()
+                .list(ListTasksRequest.newBuilder()
+                        .addFilters(Filter.newBuilder().setKey(key).addAllValues(List.of(values.split(" "))))
+                        .build());
+
+        assertThat(tasks.getTasksList()).extracting(Task::getId).containsExactly(expected.split(" "));
     }
 
     private static Task task(Service service, String id, long slot, TaskState desired, TaskState observed) {
