@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboundBytes extends OutputStream {
     /** Large writes are cut, so that one of them never holds more than this in Netty's buffer at a time. */
-    private static final int MAX_CHUNK_BYTES = 64 * 1024;
+    static final int MAX_CHUNK_BYTES = 64 * 1024;
 
     private final Channel channel;
     private final Function<ByteBuf, Object> wrap;

@@ -1,5 +1,6 @@
 package dev.muster.http;
 
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.muster.rpc.Call;
@@ -30,6 +31,7 @@ public final class RpcRoutes {
     /** As large as a log entry may be: nothing larger could be stored anyway. */
     private static final int MAX_REQUEST_BYTES = 16 * 1024 * 1024;
 
+    private static final int MAX_WHOLE_BYTES = 1024 * 1024;
     private static final String UNARY = "application/proto";
     private static final String STREAMING = "application/connect+proto";
     static final int END_OF_STREAM = 2;
@@ -61,18 +63,31 @@ public final class RpcRoutes {
     public <Q extends MessageLite, R extends MessageLite> RpcRoutes unary(
             Call<Q, R> declared, BiFunction<HttpCaller, Q, R> call) {
         router.add(Route.of(declared), exchange -> {
-            byte[] answer;
+            R answer;
             try {
                 requireType(exchange, UNARY);
                 byte[] body = exchange.bodyBytes(MAX_REQUEST_BYTES);
-                answer = call.apply(exchange.caller(), parse(declared, body)).toByteArray();
+                answer = call.apply(exchange.caller(), parse(declared, body));
             } catch (RuntimeException e) {
                 refuse(exchange, failure(declared, e));
                 return;
             }
-            exchange.respond(200, UNARY, answer);
+            send(exchange, answer);
         });
         return this;
+    }
+
+    /** A long answer is encoded while it is sent: a list of a million tasks would take 300 MB twice. */
+    private static void send(Exchange exchange, MessageLite answer) throws IOException {
+        if (answer.getSerializedSize() <= MAX_WHOLE_BYTES) {
+            exchange.respond(200, UNARY, answer.toByteArray());
+            return;
+        }
+        OutputStream out = exchange.stream(200, UNARY);
+        var encoder = CodedOutputStream.newInstance(out, OutboundBytes.MAX_CHUNK_BYTES);
+        answer.writeTo(encoder);
+        encoder.flush();
+        out.close();
     }
 
     private static void refuse(Exchange exchange, RpcFailure failure) throws IOException {

@@ -355,6 +355,24 @@ class HttpServerTest {
         }
     }
 
+    @Test
+    void aLongAnswerIsSentInChunks() throws IOException {
+        var answer = StringValue.of("x".repeat(2 << 20));
+        new RpcRoutes(router).unary(call("t.Echo/Say"), _ -> answer);
+        try (RawClient client = connect()) {
+            client.send("POST /t.Echo/Say HTTP/1.1\r\nContent-Type: application/proto\r\nContent-Length: 0\r\n\r\n");
+            assertThat(client.response()).isEqualTo("HTTP/1.1 200 OK | ");
+            var body = new ByteArrayOutputStream();
+            int size;
+            do {
+                size = Integer.parseInt(client.line(), 16);
+                body.writeBytes(client.in().readNBytes(size));
+                assertThat(client.line()).isEmpty();
+            } while (size > 0);
+            assertThat(StringValue.parseFrom(body.toByteArray())).isEqualTo(answer);
+        }
+    }
+
     private static Call<StringValue, StringValue> call(String name) {
         return new Call<>(name, RULE, StringValue.parser(), StringValue.parser());
     }

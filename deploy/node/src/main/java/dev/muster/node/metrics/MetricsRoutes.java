@@ -97,6 +97,9 @@ public final class MetricsRoutes {
                 .map(ManagerNode::states)
                 .orElseThrow(() -> new HttpFailure(503, "this node is not a manager: only managers know the nodes"))
                 .current();
-        exchange.respond(200, "application/json", json.writeValueAsBytes(ScrapeTargets.of(state)));
+        // Not closed after a failure: that would end the list as if it were complete.
+        var out = json.createGenerator(exchange.stream(200, "application/json"));
+        ScrapeTargets.write(state, out);
+        out.close();
     }
 }

@@ -6,12 +6,16 @@ import static dev.muster.manager.metrics.ClusterMetricsTest.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeRole;
 import dev.muster.api.NodeState;
 import dev.muster.api.TaskState;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStateBuilder;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -31,6 +35,15 @@ class ScrapeTargetsTest {
         return network.build();
     }
 
+    private static JsonNode groups(ClusterState state) throws IOException {
+        var json = new ObjectMapper();
+        var text = new StringWriter();
+        try (var out = json.createGenerator(text)) {
+            ScrapeTargets.write(state, out);
+        }
+        return json.readTree(text.toString());
+    }
+
     private static List<String> targets(JsonNode groups) {
         return StreamSupport.stream(groups.spliterator(), false)
                 .map(group -> group.at("/targets/0").asText())
@@ -38,8 +51,8 @@ class ScrapeTargetsTest {
     }
 
     @Test
-    void eachDaemonIsATargetUnlessItAnswersNobody() {
-        var groups = ScrapeTargets.of(new ClusterStateBuilder()
+    void eachDaemonIsATargetUnlessItAnswersNobody() throws IOException {
+        var groups = groups(new ClusterStateBuilder()
                 .put(worker("a", "10.1.0.1", 9323))
                 .put(worker("b", "10.1.0.2", 0))
                 .put(worker("c", "fd00::3", 9400))
@@ -53,7 +66,7 @@ class ScrapeTargetsTest {
     }
 
     @Test
-    void tasksAreTargetsInEachNetworkIfTheirServiceSaysWhere() {
+    void tasksAreTargetsInEachNetworkIfTheirServiceSaysWhere() throws IOException {
         var labelled = service("api", "shop", 1).toBuilder();
         labelled.getSpecBuilder()
                 .getAnnotationsBuilder()
@@ -73,7 +86,7 @@ class ScrapeTargetsTest {
             state.put(running.build());
         }
 
-        var groups = ScrapeTargets.of(state.build());
+        var groups = groups(state.build());
 
         assertThat(targets(groups)).containsExactly("10.0.1.7:8080");
         assertThat(groups.path(0).path("labels").path("__metrics_path__").asText())
