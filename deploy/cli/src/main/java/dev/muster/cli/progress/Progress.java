@@ -3,7 +3,6 @@ package dev.muster.cli.progress;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.Dependency;
 import dev.muster.api.GetServiceRequest;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListTasksRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
@@ -12,6 +11,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.Queries;
 import dev.muster.cli.flag.Filters;
 import java.util.HashMap;
 import java.util.List;
@@ -120,14 +120,15 @@ public final class Progress {
         if (onlyUpToDate) {
             tasks.addFilters(Filters.filter("_up-to-date", "true"));
         }
-        var nodes = ListNodesRequest.getDefaultInstance();
-        Set<String> active = invocation.call(ControlCalls.listNodes(), nodes).getNodesList().stream()
+        var found = invocation.call(ControlCalls.listTasks(), tasks.build()).getTasksList();
+        return new Snapshot(service, found, activeNodes(invocation, found));
+    }
+
+    /** The ids of those nodes of the tasks that are not down. */
+    static Set<String> activeNodes(Invocation invocation, List<Task> tasks) {
+        return Queries.nodesOf(invocation, tasks).stream()
                 .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN)
                 .map(Node::getId)
                 .collect(Collectors.toSet());
-        return new Snapshot(
-                service,
-                invocation.call(ControlCalls.listTasks(), tasks.build()).getTasksList(),
-                active);
     }
 }

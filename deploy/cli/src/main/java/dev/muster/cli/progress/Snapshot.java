@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The state of a service at one moment, as the daemon reports it.
  *
  * @param tasks the tasks of the service's current revision; all its tasks while a stop is awaited
- * @param activeNodes ids of the nodes that are not down
+ * @param activeNodes ids of the tasks' nodes that are not down
  */
 record Snapshot(Service service, List<Task> tasks, Set<String> activeNodes) {
 

@@ -4,10 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.muster.api.ControlCalls;
 import dev.muster.api.GetServiceRequest;
-import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListTasksRequest;
-import dev.muster.api.Node;
-import dev.muster.api.NodeState;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.cli.command.CommandFailure;
@@ -100,10 +97,12 @@ public final class StackProgress {
                 .filter(progress -> !progress.getValue().ended())
                 .map(Map.Entry::getKey)
                 .toList();
-        Set<String> active = activeNodes();
+
         // Services before tasks, so that the tasks are at least as new as the state of the update.
         List<Service> services = waitedFor.stream().map(this::service).toList();
-        Map<String, List<Task>> tasks = tasks(waitedFor);
+        List<Task> all = tasks(waitedFor);
+        Set<String> active = Progress.activeNodes(invocation, all);
+        Map<String, List<Task>> tasks = all.stream().collect(Collectors.groupingBy(Task::getServiceId));
         services.stream()
                 .filter(service -> service.getSpec().getDependenciesCount() > 0)
                 .forEach(service -> progresses.values().forEach(progress -> progress.neededBy(service)));
@@ -123,20 +122,11 @@ public final class StackProgress {
         return invocation.call(ControlCalls.getService(), request).getService();
     }
 
-    private Map<String, List<Task>> tasks(List<String> services) {
+    private List<Task> tasks(List<String> services) {
         var request = ListTasksRequest.newBuilder()
                 .addFilters(Filters.filter("service", services))
                 .addFilters(Filters.filter("_up-to-date", "true"))
                 .build();
-        return invocation.call(ControlCalls.listTasks(), request).getTasksList().stream()
-                .collect(Collectors.groupingBy(Task::getServiceId));
-    }
-
-    private Set<String> activeNodes() {
-        var request = ListNodesRequest.getDefaultInstance();
-        return invocation.call(ControlCalls.listNodes(), request).getNodesList().stream()
-                .filter(node -> node.getStatus().getState() != NodeState.NODE_DOWN)
-                .map(Node::getId)
-                .collect(Collectors.toSet());
+        return invocation.call(ControlCalls.listTasks(), request).getTasksList();
     }
 }

@@ -93,8 +93,8 @@ public final class TaskTable {
     }
 
     private List<Row> rows(List<Task> tasks, Map<String, ServiceRevision> revisions, String format) {
-        if (resolve && !tasks.isEmpty()) {
-            Queries.nodes(invocation)
+        if (resolve) {
+            Queries.nodesOf(invocation, tasks)
                     .forEach(node ->
                             hosts.put(node.getId(), node.getDescription().getHostname()));
         }
