@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Counts for each service how often its tasks failed in the last hour. The state keeps only the last few tasks of each
@@ -79,13 +80,16 @@ public final class FailureWatch implements AutoCloseable {
     }
 
     private void begin(ClusterState state) {
-        for (TaskState failed :
-                new TaskState[] {TaskState.TASK_FAILED, TaskState.TASK_REJECTED, TaskState.TASK_COMPLETE}) {
-            state.taskQueries().tasksObserved(failed).stream()
-                    .filter(task -> ExitTexts.isFailure(state, task))
-                    .forEach(task -> note(
-                            state, task, Timestamps.instant(task.getStatus().getTimestamp())));
-        }
+        ended(state)
+                .filter(task -> ExitTexts.isFailure(state, task))
+                .forEach(task ->
+                        note(state, task, Timestamps.instant(task.getStatus().getTimestamp())));
+    }
+
+    /** The tasks that may have failed. */
+    private static Stream<Task> ended(ClusterState state) {
+        return Stream.of(TaskState.TASK_FAILED, TaskState.TASK_REJECTED, TaskState.TASK_COMPLETE)
+                .flatMap(end -> state.taskQueries().tasksObserved(end).stream());
     }
 
     private void run() {
@@ -102,7 +106,7 @@ public final class FailureWatch implements AutoCloseable {
     private void count(ClusterStates.Update update) {
         ClusterState after = update.after();
         var tasks = update.touched().everything()
-                ? after.tasks().keySet()
+                ? ended(after).map(Task::getId).toList()
                 : update.touched().ids(Kind.KIND_TASK);
         for (String id : tasks) {
             after.task(id)

@@ -51,10 +51,7 @@ public record ClusterHealth(
         List<ServiceHealth> troubled = model.services().stream()
                 .filter(service -> service.mark().isTrouble())
                 .toList();
-        List<ServiceHealth> published = model.services().stream()
-                .filter(health -> health.desired() > 0)
-                .filter(health -> !ports(state, health).isEmpty())
-                .toList();
+
         return new ClusterHealth(
                 state.nodes().size(),
                 Nodes.names(down),
@@ -72,10 +69,14 @@ public record ClusterHealth(
                         .toList(),
                 model.services().size(),
                 ServiceSummaries.unsettled(model.services()),
-                published.stream()
+                model.services().stream()
+                        .filter(health -> health.desired() > 0)
                         .flatMap(health -> ports(state, health).stream())
                         .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS),
-                published.stream()
+                model.services().stream()
+                        .filter(health -> health.desired() > 0
+                                && (health.running() == 0 || health.mark().isTrouble()))
+                        .filter(health -> !ports(state, health).isEmpty())
                         .filter(health ->
                                 health.running() == 0 || health.mark() == Mark.BAD || nothingListens(state, health))
                         .map(ServiceHealth::name)
@@ -94,9 +95,7 @@ public record ClusterHealth(
 
     /** Whether a running task has a closed port, and no other has all its ports open. */
     private static boolean nothingListens(ClusterState state, ServiceHealth service) {
-        if (!service.mark().isTrouble()) {
-            return false;
-        }
+
         List<Listening> tasks = state.tasksByService(service.id()).stream()
                 .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
                 .filter(task -> task.getDesiredState() == TaskState.TASK_RUNNING)

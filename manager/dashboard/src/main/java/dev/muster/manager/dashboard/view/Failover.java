@@ -55,8 +55,10 @@ final class Failover {
         var load = state.load(node.getId());
         var has = node.getDescription().getResources();
         var reserved = task.getResources().getReservations();
-        boolean hostPort = service.getSpec().getEndpoint().getPortsList().stream()
-                .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0);
+        boolean hostPort = false;
+        for (var port : service.getSpec().getEndpoint().getPortsList()) {
+            hostPort |= port.getPublishMode() == PublishMode.PUBLISH_HOST && port.getPublishedPort() != 0;
+        }
         long limit = hostPort ? 1 : task.getPlacement().getMaxReplicas();
         long room = limit > 0 ? limit - load.activeOf(service.getId()) : Integer.MAX_VALUE;
         if (reserved.getNanoCpus() > 0) {

@@ -8,7 +8,7 @@ import dev.muster.api.TaskStates;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.placement.HostAccess;
 import dev.muster.manager.state.ClusterState;
-import java.util.Comparator;
+import dev.muster.manager.state.NodeLoad;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,13 +69,15 @@ public record FailureTolerance(Kind kind, String node, String service) {
     private static FailureTolerance pinned(ClusterState state, List<Node> ready) {
         Map<List<Object>, List<Node>> fitting = new HashMap<>();
         Kind otherwise = Kind.NOTHING;
-        for (Service service : state.services().values().stream()
-                .filter(one -> !one.getPendingDelete()
-                        && !one.hasStopped()
-                        && !Mode.of(one).job())
-                .sorted(Comparator.comparing(
-                        one -> one.getSpec().getAnnotations().getName()))
-                .toList()) {
+        Optional<FailureTolerance> first = Optional.empty();
+        for (Service service : state.services().values()) {
+            String name = service.getSpec().getAnnotations().getName();
+            if (service.getPendingDelete()
+                    || service.hasStopped()
+                    || Mode.of(service).job()
+                    || (first.isPresent() && first.get().service().compareTo(name) < 0)) {
+                continue;
+            }
             var task = service.getSpec().getTask();
             List<Object> needs = List.of(
                     task.getPlacement().getConstraintsList(),
@@ -87,13 +89,13 @@ public record FailureTolerance(Kind kind, String node, String service) {
             }
             var found = pinned(state, service, fitting.computeIfAbsent(needs, _ -> Failover.fitting(task, ready)));
             if (found.isPresent()) {
-                return found.get();
+                first = found;
             }
             if (task.getResources().getReservations().getGenericCount() > 0) {
                 otherwise = Kind.UNKNOWN;
             }
         }
-        return new FailureTolerance(otherwise, "", "");
+        return first.orElse(new FailureTolerance(otherwise, "", ""));
     }
 
     private static Optional<FailureTolerance> pinned(ClusterState state, Service service, List<Node> fitting) {
@@ -142,32 +144,29 @@ public record FailureTolerance(Kind kind, String node, String service) {
     private static FailureTolerance full(ClusterState state, List<Node> ready) {
         long freeCpus = 0;
         long freeBytes = 0;
-        for (Node node : ready) {
-            freeCpus += freeCpus(state, node);
-            freeBytes += freeBytes(state, node);
+        List<NodeLoad> loads =
+                ready.stream().map(node -> state.load(node.getId())).toList();
+        for (int i = 0; i < ready.size(); i++) {
+            freeCpus += freeCpus(ready.get(i), loads.get(i));
+            freeBytes += freeBytes(ready.get(i), loads.get(i));
         }
-        for (Node node : ready) {
-            var load = state.load(node.getId());
-            if (load.nanoCpus() > freeCpus - freeCpus(state, node)
-                    || load.memoryBytes() > freeBytes - freeBytes(state, node)) {
+        for (int i = 0; i < ready.size(); i++) {
+            Node node = ready.get(i);
+            NodeLoad load = loads.get(i);
+            if (load.nanoCpus() > freeCpus - freeCpus(node, load)
+                    || load.memoryBytes() > freeBytes - freeBytes(node, load)) {
                 return new FailureTolerance(Kind.FULL, Nodes.name(node), "");
             }
         }
         return new FailureTolerance(Kind.NOTHING, "", "");
     }
 
-    private static long freeCpus(ClusterState state, Node node) {
-        return Math.max(
-                0,
-                node.getDescription().getResources().getNanoCpus()
-                        - state.load(node.getId()).nanoCpus());
+    private static long freeCpus(Node node, NodeLoad load) {
+        return Math.max(0, node.getDescription().getResources().getNanoCpus() - load.nanoCpus());
     }
 
-    private static long freeBytes(ClusterState state, Node node) {
-        return Math.max(
-                0,
-                node.getDescription().getResources().getMemoryBytes()
-                        - state.load(node.getId()).memoryBytes());
+    private static long freeBytes(Node node, NodeLoad load) {
+        return Math.max(0, node.getDescription().getResources().getMemoryBytes() - load.memoryBytes());
     }
 
     /** @param again whether something has failed already */

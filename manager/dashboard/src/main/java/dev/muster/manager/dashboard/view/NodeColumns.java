@@ -5,6 +5,7 @@ import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,17 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
         }
     }
 
+    /** Sorts nodes without a lookup for each comparison: those in trouble first, then those with many tasks. */
+    private record Ranked(Node node, boolean troubled, int tasks, String name) implements Comparable<Ranked> {
+        @Override
+        public int compareTo(Ranked other) {
+            if (troubled != other.troubled) {
+                return troubled ? -1 : 1;
+            }
+            return tasks != other.tasks ? Integer.compare(other.tasks, tasks) : name.compareTo(other.name);
+        }
+    }
+
     /** One thread, for one page. */
     private record Layout(PageModel model, int tasksPerDot, String highlighted, Map<String, Integer> numbers) {
         int number(Task task) {
@@ -59,12 +71,17 @@ public record NodeColumns(List<Zone> zones, int tasksPerDot, int more, List<Stri
     /** @param highlighted the name of a service to highlight; empty for none */
     static NodeColumns of(PageModel model, Grouping grouping, String highlighted) {
         ClusterState state = model.state();
-        List<Node> nodes = state.nodes().values().stream()
-                .sorted(Comparator.comparing((Node node) -> !Nodes.mark(node).isTrouble())
-                        .thenComparingInt(node -> -state.load(node.getId()).activeTasks())
-                        .thenComparing(Nodes::name))
+        Collection<Node> nodes = state.nodes().values();
+        List<Node> shown = nodes.stream()
+                .map(node -> new Ranked(
+                        node,
+                        Nodes.mark(node).isTrouble(),
+                        state.load(node.getId()).activeTasks(),
+                        Nodes.name(node)))
+                .sorted()
+                .limit(MAX_NODES)
+                .map(Ranked::node)
                 .toList();
-        List<Node> shown = nodes.stream().limit(MAX_NODES).toList();
         int tasks = shown.stream()
                 .mapToInt(node -> state.load(node.getId()).activeTasks())
                 .sum();

@@ -34,7 +34,8 @@ final class Nodes {
     /** The connected nodes that report problems. */
     static List<Node> failing(ClusterState state) {
         return state.nodes().values().stream()
-                .filter(node -> !NodeProblems.of(node).isEmpty())
+                .filter(node -> node.getDescription().getProblemsCount() > 0
+                        && !NodeProblems.of(node).isEmpty())
                 .toList();
     }
 

@@ -16,9 +16,11 @@ public record Page<T>(List<T> rows, int found, int number, String filter) {
     /** @param text the text of a row that the filter searches */
     static <T> Page<T> of(List<T> all, Function<T, String> text, Query query) {
         String wanted = LetterCase.lower(query.text("q"));
-        List<T> found = all.stream()
-                .filter(one -> LetterCase.lower(text.apply(one)).contains(wanted))
-                .toList();
+        List<T> found = wanted.isEmpty()
+                ? all
+                : all.stream()
+                        .filter(one -> LetterCase.lower(text.apply(one)).contains(wanted))
+                        .toList();
         return of(found, query.text("q"), query.page());
     }
 

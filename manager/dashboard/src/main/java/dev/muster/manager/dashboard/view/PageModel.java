@@ -1,15 +1,20 @@
 package dev.muster.manager.dashboard.view;
 
 import com.google.protobuf.Timestamp;
-import dev.muster.api.Service;
+import dev.muster.api.Node;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.state.ChangedServices;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.UsageView;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The data that all pages share at one moment. Pure.
@@ -24,41 +29,49 @@ public record PageModel(
         List<ServiceHealth> services,
         Map<String, Failures> failures) {
 
-    private static final Comparator<ServiceHealth> TROUBLE_FIRST = Comparator.comparing(
-                    (ServiceHealth one) -> one.mark() != Mark.BAD)
-            .thenComparing(one -> one.mark() != Mark.WARN)
-            .thenComparing(one -> one.mark() != Mark.RUN)
-            .thenComparing(one -> !one.isShort())
-            .thenComparing(one -> one.mark() != Mark.OK)
-            .thenComparing(ServiceHealth::name);
+    private static final Comparator<ServiceHealth> TROUBLE_FIRST =
+            Comparator.comparingInt(PageModel::rank).thenComparing(ServiceHealth::name);
 
     public static PageModel of(ClusterState state, UsageView usage, Instant now) {
-        return new PageModel(state, usage, now, List.of(), Map.of()).next(state, usage, now, Map.of());
+        return new PageModel(ClusterState.EMPTY, usage, now, List.of(), Map.of()).next(state, usage, now, Map.of());
     }
 
     /** A later moment. Unchanged services are not evaluated again. */
     public PageModel next(ClusterState later, UsageView usageThen, Instant then, Map<String, Failures> failuresThen) {
-        Map<String, ServiceHealth> known = new HashMap<>();
-        if (Nodes.failing(state).equals(Nodes.failing(later))) {
-            services.forEach(service -> known.put(service.id(), service));
+        Set<String> changed = ChangedServices.between(state, later);
+        Set<Node> failedBefore = new HashSet<>(Nodes.failing(state));
+        Set<Node> failing = new HashSet<>(Nodes.failing(later));
+        Stream.concat(failedBefore.stream(), failing.stream())
+                .filter(node -> failedBefore.contains(node) != failing.contains(node))
+                .flatMap(node -> later.tasksByNode(node.getId()).values().stream())
+                .forEach(task -> changed.add(task.getServiceId()));
+        List<ServiceHealth> health = new ArrayList<>(services.size());
+        for (ServiceHealth known : services) {
+            if (!then.isBefore(known.validUntil())) {
+                changed.add(known.id());
+            } else if (!changed.contains(known.id())) {
+                health.add(known);
+            }
         }
-        List<ServiceHealth> health = later.services().values().stream()
-                .filter(service -> !service.getPendingDelete())
-                .map(service -> {
-                    ServiceHealth before = known.get(service.getId());
-                    return before != null && then.isBefore(before.validUntil()) && isUnchanged(service, later)
-                            ? before
-                            : ServiceHealth.of(later, service, then);
-                })
-                .sorted(TROUBLE_FIRST)
-                .toList();
-        return new PageModel(later, usageThen, then, health, failuresThen);
+        for (String id : changed) {
+            later.service(id)
+                    .filter(service -> !service.getPendingDelete())
+                    .ifPresent(service -> health.add(ServiceHealth.of(later, service, then)));
+        }
+        // Those that were kept are in order already, which the sort makes use of.
+        health.sort(TROUBLE_FIRST);
+        return new PageModel(later, usageThen, then, Collections.unmodifiableList(health), failuresThen);
     }
 
-    @SuppressWarnings("ReferenceEquality") // comparing a hundred thousand tasks would cost more than it saves
-    private boolean isUnchanged(Service service, ClusterState later) {
-        return state.services().get(service.getId()) == service
-                && state.slots(service.getId()) == later.slots(service.getId());
+    /** By mark, then those that are short of tasks, then those that are healthy. */
+    private static int rank(ServiceHealth service) {
+        int byMark = switch (service.mark()) {
+            case BAD -> 0;
+            case WARN -> 1;
+            case RUN -> 2;
+            case OK, OFF, NEUTRAL -> 3;
+        };
+        return byMark * 4 + (service.isShort() ? 0 : 2) + (service.mark() == Mark.OK ? 0 : 1);
     }
 
     Age age(Timestamp at) {

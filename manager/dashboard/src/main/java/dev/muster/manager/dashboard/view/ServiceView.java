@@ -61,8 +61,10 @@ public record ServiceView(
         ClusterState state = model.state();
         ServiceHealth health = ServiceHealth.of(state, service, model.now());
         List<SlotView> slots = state.slots(service.getId()).values().stream()
-                .map(slot -> SlotView.of(model, slot.values()))
-                .sorted(Comparator.comparing(slot -> !slot.isTrouble()))
+                .map(slot -> Map.entry(SlotView.isTrouble(state, slot.values()), slot.values()))
+                .sorted(Comparator.comparing(slot -> !slot.getKey()))
+                .limit(MAX_SLOTS)
+                .map(slot -> SlotView.of(model, slot.getValue()))
                 .toList();
         Optional<UpdateView> update = UpdateView.of(model, service);
         List<Task> seen = state.tasksByService(service.getId()).stream()
@@ -82,8 +84,8 @@ public record ServiceView(
                 service.hasStopped(),
                 Diagnosis.of(model, service, health),
                 update,
-                slots.stream().limit(MAX_SLOTS).toList(),
-                Math.max(0, slots.size() - MAX_SLOTS),
+                slots,
+                state.slots(service.getId()).size() - slots.size(),
                 UsageCharts.of(model, seen, seen.isEmpty() ? Map.of() : history.apply(seen)),
                 RevisionView.of(model, service),
                 Timeline.of(model, service),

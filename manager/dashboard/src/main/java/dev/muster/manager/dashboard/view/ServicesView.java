@@ -99,6 +99,12 @@ public record ServicesView(Summary summary, Page<Row> services, Query query, Set
             case "below" -> health -> health.running() < health.desired();
             default -> _ -> true;
         };
+        if (stack.isEmpty()
+                && label.isEmpty()
+                && text.isEmpty()
+                && query.text("node").isEmpty()) {
+            return like;
+        }
         return health -> {
             Service service = state.service(health.id()).orElseThrow();
             var annotations = service.getSpec().getAnnotations();

@@ -48,6 +48,15 @@ public record SlotView(String name, Optional<Now> now, List<Former> former, Stri
         return now.filter(task -> !task.mark().isTrouble()).isEmpty();
     }
 
+    /** The same for a slot that has no view yet. */
+    static boolean isTrouble(ClusterState state, Collection<Task> tasks) {
+        return tasks.stream()
+                .filter(TaskStates::active)
+                .min(NEWEST_FIRST)
+                .filter(task -> !dot(state, task, tasks).mark().isTrouble())
+                .isEmpty();
+    }
+
     /** @param tasks the tasks of one slot, at least one */
     static SlotView of(PageModel model, Collection<Task> tasks) {
         ClusterState state = model.state();
