@@ -14,9 +14,12 @@
 #       have no leader after the leader is killed (7 times) or cut off (5 times); how long a client waits for a change
 #       when the leader is restarted gracefully (3 times); the elections under heavy load (20 s); and how fast a new
 #       manager gets a large state (200 MiB) while changes continue. 0 leaves a part out
-#   bench.sh dashboard
-#       processor time and bytes of each page in clusters of 3, 100 and 5,000 nodes, and the cost of 20 users who
-#       watch the overview. All in one process, without root
+#   bench.sh dashboard [--nodes N] [--tasks N]
+#       processor time and bytes of each page in clusters of 3, 100 and 5,000 nodes (100,000 tasks), and the cost of 20
+#       users who watch the overview. All in one process, without root
+#   bench.sh large-api [--nodes N] [--tasks N]
+#       processor time of API requests, of metrics and of the history of usage in a cluster of 5,000 nodes and
+#       1,000,000 tasks. All in one process, without root
 #   bench.sh scale [--nodes N] [--tasks N]
 #       a leader's processor time for one event in a large cluster (5,000 nodes, 100,000 tasks), and its ratio to the
 #       time in a cluster of a tenth of the size: about 1, unless the cost grows with the cluster. All in one process,
@@ -174,10 +177,15 @@ scale)
 dashboard)
     prepare
     step "pages of the dashboard"
-    manager_tests dev.muster.manager.dashboard.DashboardMain
+    manager_tests dev.muster.manager.dashboard.DashboardMain "${nodes:-5000}" "${tasks:-100000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, exec, logs, metrics, dashboard, net, zero-loss, soak" ;;
+large-api)
+    prepare
+    bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
+    exit
+    ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, zero-loss, soak" ;;
 esac
 need_root
 prepare

@@ -6,6 +6,15 @@ api_step() {
         dev.muster.bench.BenchMain api "$1" "$services" "$tasks" "${clusters[@]}"
 }
 
+# Passes figures on, and adds the ratio of each of Muster's to the same one of Docker.
+with_ratios() {
+    awk -F '\t' '{ print; name = $1 }
+        sub(/^api\.muster\./, "", name) { own[name] = $2 }
+        sub(/^api\.swarm\./, "", name) && $2 > 0 {
+            ratios = ratios sprintf("api.%s.ratio\t%.2f\ttimes\tMuster by Docker\n", name, own[name] / $2) }
+        END { printf "%s", ratios }'
+}
+
 # took COMMAND…: its wall time in microseconds.
 took() {
     local begin
@@ -31,6 +40,17 @@ race() {
     figure api.service-ls.ratio "$(awk "BEGIN { printf \"%.2f\", $own / $other }")" times "the first by the second"
 }
 
+# bench_large_api NODES TASKS
+bench_large_api() {
+    local main
+    step "requests: $1 nodes, $2 tasks"
+    for main in docker.cluster.LargeApiMain manager.usage.LargeUsageMain; do
+        "$JAVA_HOME/bin/java" --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms4g \
+            -cp "$tree/manager/core/target/test-classes:$tree/deploy/docker-api/target/test-classes:$(cat "$classpath")" \
+            "dev.muster.$main" "$1" "$2"
+    done
+}
+
 bench_api() {
     local clusters=("muster=$dir/node-1/docker.sock")
     command -v docker >/dev/null || die "docker's client is missing: deploy/host-setup.sh --tests installs it"
@@ -38,7 +58,7 @@ bench_api() {
     step "$services services with $tasks tasks: $(printf '%s ' "${clusters[@]%%=*}")"
     api_step fill
     step "lists and events"
-    api_step measure
+    api_step measure | with_ratios
     step "the commands"
     race
     api_step clear

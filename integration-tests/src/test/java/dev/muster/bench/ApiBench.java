@@ -25,10 +25,12 @@ final class ApiBench {
     private static final String IMAGE = "busybox:1.36@sha256:" + "0".repeat(64);
     private static final int WRITERS = 8;
 
-    /** Requests per list. The first ones warm the server up and do not count. */
-    private static final int LISTS = 60;
+    /** Requests per list. */
+    private static final int LISTS = 40;
 
+    /** The first requests and changes warm the server and this client up, and do not count. */
     private static final int WARM_UP = 10;
+
     private static final long PAUSE_NANOS = 200_000_000;
     private static final long MAX_PAUSES = 3000;
 
@@ -122,18 +124,20 @@ final class ApiBench {
     void events(int listeners, int changes) throws IOException, InterruptedException {
         try (var audience = new Audience(socket, listeners, PREFIX, nanoClock)) {
             List<Double> times = new ArrayList<>();
-            for (int i = 0; i < changes; i++) {
+            for (int i = 0; i < WARM_UP + changes; i++) {
                 ObjectNode config = JSON.createObjectNode().put("Name", PREFIX + i);
                 config.put("Data", "eA==").putObject("Labels");
                 long begin = nanoClock.getAsLong();
                 http.call("POST", "/configs/create", "application/json", JSON.writeValueAsBytes(config));
                 for (long heard : audience.heard(PREFIX + i)) {
-                    times.add((heard - begin) / 1e6);
+                    if (i >= WARM_UP) {
+                        times.add((heard - begin) / 1e6);
+                    }
                 }
             }
             print("events", times, "from a change to each of " + listeners + " clients");
         } finally {
-            for (int i = 0; i < changes; i++) {
+            for (int i = 0; i < WARM_UP + changes; i++) {
                 http.call("DELETE", "/configs/" + PREFIX + i, "text/plain", new byte[0]);
             }
         }

@@ -67,7 +67,7 @@ public final class BenchMain {
                 case "fill" -> bench.fill(services, tasks);
                 case "measure" -> {
                     bench.lists();
-                    bench.events(100, 50);
+                    bench.events(100, 300);
                 }
                 case "clear" -> bench.clear(services);
                 default -> throw new IllegalArgumentException(step);

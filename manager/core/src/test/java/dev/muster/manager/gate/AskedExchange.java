@@ -29,7 +29,15 @@ public final class AskedExchange implements Exchange {
     private final InputStream content;
     private final Map<String, String> answeredHeaders = new HashMap<>();
     private int status;
-    private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
+    private boolean keeps = true;
+    private long answeredBytes;
+    private final ByteArrayOutputStream answer = new ByteArrayOutputStream() {
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) {
+            answeredBytes += length;
+            super.write(bytes, offset, keeps ? length : 0);
+        }
+    };
     private boolean aborted;
 
     /** {@code GET /}. */
@@ -48,6 +56,16 @@ public final class AskedExchange implements Exchange {
     @Override
     public int status() {
         return status;
+    }
+
+    /** Drops the body of the answer, which may be too large to keep. */
+    public AskedExchange onlyCounting() {
+        keeps = false;
+        return this;
+    }
+
+    public long answeredBytes() {
+        return answeredBytes;
     }
 
     /** The body of the answer. */

@@ -9,6 +9,7 @@ import dev.muster.manager.gate.Views;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.faults.Quiet;
 import dev.muster.manager.simulation.scale.Figure;
+import dev.muster.manager.simulation.scale.FilledCluster;
 import dev.muster.manager.simulation.scale.LargeCluster;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.usage.ClusterUsage;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** For {@code deploy/bench.sh}: processor time and bytes of each view, in clusters of three sizes. */
+/** For {@code deploy/bench.sh}: processor time and bytes of each view, in clusters of three sizes. Arguments: nodes and tasks of the largest. */
 public final class DashboardMain {
     private static final List<String> PAGES = List.of(
             "/",
@@ -42,6 +43,9 @@ public final class DashboardMain {
             "/logs",
             "/users",
             "/account");
+    /** The real loops would take minutes to place more tasks. */
+    private static final int MAX_PLACED = 100_000;
+
     private static final int WARM_UPS = 30;
     private static final int ROUNDS = 21;
     private static final int OPERATORS = 20;
@@ -52,9 +56,13 @@ public final class DashboardMain {
 
     public static void main(String[] arguments) throws IOException {
         try (var _ = Quiet.begin()) {
-            for (int[] size : new int[][] {{3, 60}, {100, 2000}, {5000, 100_000}}) {
+            int nodes = Integer.parseInt(arguments[0]);
+            int tasks = Integer.parseInt(arguments[1]);
+            for (int[] size : new int[][] {{3, 60}, {100, 2000}, {nodes, tasks}}) {
                 System.err.println("    " + size[0] + " nodes, " + size[1] + " tasks");
-                measure(LargeCluster.of(size[0], size[1]), size[0]);
+                measure(
+                        size[1] > MAX_PLACED ? FilledCluster.of(size[0], size[1]) : LargeCluster.of(size[0], size[1]),
+                        size[0]);
             }
         }
     }
@@ -94,7 +102,14 @@ public final class DashboardMain {
                 now::get);
         var router = new Pages(new PageCache(context), context).addTo(new Router(new Gate(_ -> HttpCaller.ROOT)));
         var threads = ManagementFactory.getThreadMXBean();
-        String task = state.tasksByService("s0").iterator().next().getId();
+        String task = state.tasks().firstKey();
+        long before = threads.getCurrentThreadCpuTime();
+        router.handle(new AskedExchange("GET", "/view/", Map.of(), ""));
+        print(
+                "first",
+                (threads.getCurrentThreadCpuTime() - before) / NANOS_PER_MILLI,
+                "ms",
+                nodes + " nodes, the overview, which reads all tasks the first time");
         for (String page : PAGES) {
             long[] nanos = new long[ROUNDS];
             int bytes = 0;
