@@ -164,9 +164,8 @@ class StackDiffTest {
         daemon.on(ControlCalls.getService(), message("""
             service { id: "w" spec { replicated { replicas: 0 } update { monitor { nanos: 1 } } } }
             """, GetServiceResponse.class));
-        daemon.on(ControlCalls.listTasks(), ListTasksResponse.getDefaultInstance());
         daemon.raw(
-                ControlCalls.listNodes(),
+                ControlCalls.listTasks(),
                 _ -> asked.incrementAndGet() <= 2
                         ? FakeDaemon.refusal(503, "unavailable", "no leader")
                         : FakeDaemon.ok("application/proto", new byte[0]));
