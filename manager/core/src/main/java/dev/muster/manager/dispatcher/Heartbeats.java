@@ -21,6 +21,7 @@ final class Heartbeats {
     private final Map<String, Deadline> deadlines = new HashMap<>();
     private final LongSupplier nanoTime;
     private long sleepingSinceNanos;
+    private long postponedUntilNanos;
 
     /**
      * The heartbeat state of a node.
@@ -45,6 +46,7 @@ final class Heartbeats {
     Heartbeats(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.sleepingSinceNanos = nanoTime.getAsLong();
+        this.postponedUntilNanos = sleepingSinceNanos;
     }
 
     /** A node that has to register within the time. */
@@ -62,6 +64,11 @@ final class Heartbeats {
     /** The node has registered or sent a heartbeat. The next heartbeat is due within the given time. */
     void beat(String nodeId, Duration timeToLive) {
         put(nodeId, timeToLive, true);
+    }
+
+    /** No node counts as silent within this time. */
+    synchronized void postpone(Duration time) {
+        postponedUntilNanos = nanoTime.getAsLong() + time.toNanos();
     }
 
     synchronized void forget(String nodeId) {
@@ -87,7 +94,7 @@ final class Heartbeats {
                 deadlines.replaceAll((_, deadline) -> deadline.later(pausedNanos, now));
             }
             deadlines.entrySet().removeIf(entry -> {
-                boolean over = entry.getValue().deadlineNanos() - now <= 0;
+                boolean over = entry.getValue().deadlineNanos() - now <= 0 && postponedUntilNanos - now <= 0;
                 if (over) {
                     silent.add(new Silent(entry.getKey(), entry.getValue().registered()));
                 }
@@ -107,8 +114,9 @@ final class Heartbeats {
     Optional<Duration> untilNextDeadline() {
         long now = nanoTime.getAsLong();
         synchronized (this) {
+            long earliest = Math.max(0, postponedUntilNanos - now);
             return deadlines.values().stream()
-                    .map(deadline -> Duration.ofNanos(Math.max(0, deadline.deadlineNanos() - now)))
+                    .map(deadline -> Duration.ofNanos(Math.max(earliest, deadline.deadlineNanos() - now)))
                     .min(Comparator.naturalOrder());
         }
     }

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -30,6 +32,12 @@ final class NodePresence {
      */
     private static final int GRACE_FACTOR = 2;
 
+    /**
+     * A new leader calls no node down until none has come back for this many periods. Thousands of nodes take longer
+     * than the grace to get through their handshakes, and those that wait are not to blame.
+     */
+    private static final int PERIODS_AFTER_RETURN = 2;
+
     /** The delay before a failed write is retried: an outcome may be unknown, or the log may be full. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -46,6 +54,9 @@ final class NodePresence {
     private final Heartbeats heartbeats;
     private final AgentConnections connections;
 
+    /** The nodes of the last leadership that have neither registered nor been called down. */
+    private final Set<String> returning = ConcurrentHashMap.newKeySet();
+
     /** Begins a leadership with the nodes in the state, none of which has been heard from. */
     NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
         this.reports = reports;
@@ -54,6 +65,7 @@ final class NodePresence {
         for (var node : state.nodes().values()) {
             if (node.getStatus().getState() != NodeState.NODE_DOWN) {
                 heartbeats.expect(node.getId(), timeToLive(state).multipliedBy(GRACE_FACTOR));
+                returning.add(node.getId());
             }
         }
     }
@@ -67,6 +79,9 @@ final class NodePresence {
     long connected(String nodeId, ClusterState state) {
         long connection = connections.begin(nodeId);
         lives(nodeId, state);
+        if (returning.remove(nodeId)) {
+            heartbeats.postpone(SessionMessages.period(state).multipliedBy(PERIODS_AFTER_RETURN));
+        }
         return connection;
     }
 
@@ -117,6 +132,7 @@ final class NodePresence {
     private void markDown(Consumer<String> silent) {
         var nodes = new TreeMap<String, List<String>>();
         for (var node : heartbeats.takeSilent()) {
+            returning.remove(node.nodeId());
             var grace = reports.graceLeft(node.nodeId());
             if (grace.isPresent()) {
                 heartbeats.expectIfSilent(node.nodeId(), Collections.min(List.of(grace.get(), RESTART_CHECK)));

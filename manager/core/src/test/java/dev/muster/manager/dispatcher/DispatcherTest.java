@@ -260,6 +260,25 @@ class DispatcherTest {
     }
 
     @Test
+    void aNewLeaderCallsNoNodeDownWhileOthersAreStillComingBack() {
+        var next = fixture.dispatcher(cluster.log);
+        next.markUnknown();
+        fixture.pass(next, PERIOD.multipliedBy(5));
+        next.register(
+                "node1", "192.168.0.1", DispatcherFixture.request("node1"), LatestOnlyStream.to(new FakeStream<>()));
+        fixture.pass(next, PERIOD);
+        next.register(
+                "node1", "192.168.0.1", DispatcherFixture.request("node1"), LatestOnlyStream.to(new FakeStream<>()));
+
+        fixture.pass(next, PERIOD.minusNanos(1));
+        assertThat(status("node2").getState()).isEqualTo(NodeState.NODE_UNKNOWN);
+        fixture.pass(next, Duration.ofNanos(1));
+        assertThat(status("node2").getState())
+                .as("only a node's first return counts")
+                .isEqualTo(NodeState.NODE_DOWN);
+    }
+
+    @Test
     void aNodeThatRegistersWhileItIsMarkedDownIsReady() {
         fixture.agent("node1");
         var next = new AtomicReference<Dispatcher>();
