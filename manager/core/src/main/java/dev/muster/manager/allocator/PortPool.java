@@ -51,7 +51,7 @@ final class PortPool {
     /** The ports of all services, except those that are being removed: their ports are free for others. */
     static PortPool of(ClusterState state) {
         var nodes = state.nodes().values();
-        var pool = new PortPool(OwnPorts.of(state.cluster(), nodes), nodes);
+        var pool = new PortPool(OwnPorts.of(state.cluster(), state.managers().values()), nodes);
         for (var service : state.services().values()) {
             if (!service.getPendingDelete()) {
                 pool.take(service, service.getEndpoint().getPortsList());

@@ -5,6 +5,7 @@ import dev.muster.api.IngressLabel;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
+import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,19 +19,21 @@ import org.jspecify.annotations.Nullable;
  * @param unallocatedNetworks networks without a subnet or VNI
  * @param leavingNetworks networks that go when nothing uses them
  * @param ingressNodes nodes that serve published ports
+ * @param slots the sum of {@link #slots(Service)} over all services
  */
 public record Selections(
         PersistentMap<String, Service> globalServices,
         PersistentMap<String, Network> ingressNetworks,
         PersistentMap<String, Network> unallocatedNetworks,
         PersistentMap<String, Network> leavingNetworks,
-        PersistentMap<String, Node> ingressNodes) {
+        PersistentMap<String, Node> ingressNodes,
+long slots) {
     static final Selections EMPTY = new Selections(
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
-            PersistentMap.ofTexts());
+            PersistentMap.ofTexts(), 0);
 
     /** The network of published ports, if the cluster has one. */
     public Optional<Network> ingress() {
@@ -38,14 +41,15 @@ public record Selections(
     }
 
     /** The selections after an object was written, or deleted ({@code after} null). */
-    Selections with(ObjectKey key, @Nullable Message after) {
+    Selections with(ObjectKey key, @Nullable Message before, @Nullable Message after) {
         if (key.kind() == Kind.KIND_SERVICE) {
             return new Selections(
                     select(globalServices, key, (Service) after, Selections::isGlobal),
                     ingressNetworks,
                     unallocatedNetworks,
                     leavingNetworks,
-                    ingressNodes);
+                    ingressNodes,
+slots + slots((Service) after) - slots((Service) before));
         }
         if (key.kind() == Kind.KIND_NODE) {
             return new Selections(
@@ -53,7 +57,7 @@ public record Selections(
                     ingressNetworks,
                     unallocatedNetworks,
                     leavingNetworks,
-                    select(ingressNodes, key, (Node) after, IngressLabel::servesPorts));
+                    select(ingressNodes, key, (Node) after, IngressLabel::servesPorts), slots);
         }
         if (key.kind() == Kind.KIND_NETWORK) {
             var network = (Network) after;
@@ -66,9 +70,14 @@ public record Selections(
                             network,
                             it -> it.getVni() == 0 || it.getIpam().getConfigsCount() == 0),
                     select(leavingNetworks, key, network, it -> it.getPendingDelete() || it.getRetired()),
-                    ingressNodes);
+ingressNodes, slots);
         }
         return this;
+    }
+
+    /** How many slots a service asks for, but no more than a sum can take; 0 for no service. */
+    public static long slots(@Nullable Service service) {
+        return service == null ? 0 : Math.min(Integer.MAX_VALUE, Replicas.slots(service.getSpec()));
     }
 
     private static boolean isGlobal(Service service) {

@@ -51,7 +51,7 @@ record StateIndexes(
                 references.with(key, before, after),
                 addresses.with(before, after),
                 newRanking,
-                selections.with(key, after),
+                selections.with(key, before, after),
                 key.kind() == Kind.KIND_AUDIT
                         ? auditByCategory.with(key.id(), category(before), category(after), (AuditEntry) after)
                         : auditByCategory);

@@ -53,7 +53,7 @@ final class PublishedPorts {
      */
     static void requireNotOwn(ClusterState state, EndpointSpec wanted, EndpointSpec before) {
         var had = before.getPortsList().stream().map(Port::of).collect(Collectors.toSet());
-        var own = OwnPorts.of(state.cluster(), state.nodes().values());
+        var own = OwnPorts.of(state.cluster(), state.managers().values());
         for (var port : wanted.getPortsList()) {
             var use = own.use(port.getProtocol(), port.getPublishedPort());
             if (use.isPresent() && !had.contains(Port.of(port))) {

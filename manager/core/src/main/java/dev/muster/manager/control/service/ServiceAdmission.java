@@ -8,6 +8,7 @@ import dev.muster.api.check.ServiceSpecCheck;
 import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.Selections;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -19,9 +20,18 @@ import java.util.Set;
  * @param services the services after the change; may include the one being checked
  * @param references the objects that the specs refer to
  * @param ingress whether there will be a network for published ports
+ * @param slots the sum of the slots that the services ask for
  */
 public record ServiceAdmission(
-        ClusterState state, Collection<Service> services, References references, boolean ingress) {
+        ClusterState state, Collection<Service> services, References references, boolean ingress, long slots) {
+    public ServiceAdmission(ClusterState state, Collection<Service> services, References references, boolean ingress) {
+        this(
+                state,
+                services,
+                references,
+                ingress,
+                services.stream().mapToLong(Selections::slots).sum());
+    }
 
     /** Checks against the existing services and networks. */
     static ServiceAdmission beside(ClusterState state) {
@@ -29,7 +39,8 @@ public record ServiceAdmission(
                 state,
                 state.services().values(),
                 References.to(state),
-                Networks.ingress(state).isPresent());
+                Networks.ingress(state).isPresent(),
+                state.selections().slots());
     }
 
     /**
@@ -58,7 +69,7 @@ public record ServiceAdmission(
             throw ControlFailure.precondition("service needs ingress network, but no ingress network is present:"
                     + " create one with 'network create --driver overlay --ingress NAME', or publish in host mode");
         }
-        TaskLimit.require(state, services, spec, stored);
+        TaskLimit.require(state, services, slots, spec, stored);
     }
 
     private static boolean runsTheSame(ServiceSpec spec, ServiceSpec before) {

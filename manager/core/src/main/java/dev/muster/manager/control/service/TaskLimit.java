@@ -30,9 +30,11 @@ final class TaskLimit {
      * Refuses a number of tasks that the cluster cannot hold. A number that does not grow is always allowed.
      *
      * @param services all services after the change; may include the service itself
+     * @param slots the sum of their slots, or more
      * @param stored the current service; empty if it is new
      */
-    static void require(ClusterState state, Collection<Service> services, ServiceSpec spec, Optional<Service> stored) {
+    static void require(
+            ClusterState state, Collection<Service> services, long slots, ServiceSpec spec, Optional<Service> stored) {
         long wanted = Replicas.slots(spec);
         if (wanted <= 1
                 || wanted
@@ -40,11 +42,12 @@ final class TaskLimit {
                                 .orElse(0L)) {
             return;
         }
-        var smallest = state.nodes().values().stream()
-                .filter(Node::hasManagerStatus)
-                .min(Comparator.comparingLong(TaskLimit::heapBytes));
+        var smallest = state.managers().values().stream().min(Comparator.comparingLong(TaskLimit::heapBytes));
         long heap = smallest.map(TaskLimit::heapBytes).orElse(MIN_HEAP_BYTES);
         long maximum = StateBounds.capacity(heap) / TASK_BYTES;
+        if (wanted <= maximum - slots) {
+            return;
+        }
         long others = services.stream()
                 .filter(service -> !service.getPendingDelete()
                         && !service.getId().equals(stored.map(Service::getId).orElse("")))
