@@ -51,7 +51,7 @@
 #   --no-build  use the last build
 #   --dir DIR   use the cluster there instead of starting one of three hosts (and stopping it)
 
-# shellcheck disable=SC2034 # the sourced files use the options
+# shellcheck disable=SC2034,SC2154 # the sourced files use the options, and set some variables
 set -euo pipefail
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 tree=$(dirname "$deploy")

@@ -1,7 +1,7 @@
 package dev.muster.manager.access;
 
-import dev.muster.api.Kind;
 import dev.muster.manager.state.ClusterStates;
+import dev.muster.manager.state.TouchedPart;
 import java.time.Duration;
 
 /**
@@ -30,7 +30,8 @@ public final class AccessWatch implements AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 var update = updates.await(IDLE);
-                if (update.filter(one -> one.touched().touches(Kind.KIND_NODE)).isPresent()) {
+                if (update.filter(one -> one.touched().touches(TouchedPart.NODE_RIGHTS))
+                        .isPresent()) {
                     access.closeUnauthorized();
                 }
             }

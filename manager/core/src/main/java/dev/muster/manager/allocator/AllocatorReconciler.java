@@ -133,7 +133,7 @@ public final class AllocatorReconciler implements ControlLoop {
         }
 
         void nodes(Touched touched) {
-            var ids = new TreeSet<>(touched.everything() ? state.nodes().keySet() : touched.nodes());
+            var ids = new TreeSet<>(touched.everything() ? state.nodes().keySet() : touched.disturbedNodes());
             if (!touched.everything()) {
                 ids.addAll(NodeAllocation.outOfStep(state, addresses, touched));
             }

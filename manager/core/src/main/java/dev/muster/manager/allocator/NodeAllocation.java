@@ -29,8 +29,8 @@ final class NodeAllocation {
     record Result(Node node, boolean exhausted) {}
 
     /**
-     * Nodes that need work although they were not touched: those without an ingress address, those in deleted
-     * networks, and those that may have kept an address for a touched task.
+     * Nodes that need work although they were not disturbed: those without an ingress address, those in deleted
+     * networks, those that lack a network of a touched task, and those that may have kept an address for a touched task.
      */
     static Set<String> outOfStep(ClusterState state, AddressBook addresses, Touched touched) {
         var ingress = addresses.ingress().map(Network::getId);
@@ -50,12 +50,20 @@ final class NodeAllocation {
             }
         }
         for (var id : touched.ids(Kind.KIND_TASK)) {
+            state.task(id).filter(task -> isAheadOfItsNode(state, task)).ifPresent(task -> nodes.add(task.getNodeId()));
             state.task(id)
                     .flatMap(task -> state.task(task.getReplaces()))
                     .filter(earlier -> TaskStates.ended(earlier) && earlier.getNetworksCount() > 0)
                     .ifPresent(earlier -> nodes.add(earlier.getNodeId()));
         }
         return nodes;
+    }
+
+    private static boolean isAheadOfItsNode(ClusterState state, Task task) {
+        return !task.getNodeId().isEmpty()
+                && task.getNetworksList().stream()
+                        .anyMatch(place -> !place.getAddress().isEmpty()
+                                && !state.nodesIn(place.getNetworkId()).containsKey(task.getNodeId()));
     }
 
     static Result allocate(ClusterState state, AddressBook addresses, Node node) {

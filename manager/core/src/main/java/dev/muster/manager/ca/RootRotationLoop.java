@@ -17,8 +17,10 @@ import dev.muster.pki.TrustRoots;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -53,7 +55,16 @@ public final class RootRotationLoop implements ControlLoop {
         var target = root.hasRotation() ? root.getRotation().getCertificatePem() : root.getCertificatePem();
         var key = NodeKeys.text(
                 Pem.readCertificates(target.toByteArray()).getFirst().getPublicKey());
-        var behind = behind(state, key, root.hasRotation());
+        if (!root.hasRotation() && root.getCrossSignedPem().isEmpty() && !touched.touches(Kind.KIND_CLUSTER)) {
+            var changed = touched.ids(Kind.KIND_NODE).stream()
+                    .map(state::node)
+                    .flatMap(Optional::stream)
+                    .toList();
+            if (behind(changed, key, false).isEmpty()) {
+                return Decision.NOTHING;
+            }
+        }
+        var behind = behind(state.nodes().values(), key, root.hasRotation());
         if (!behind.isEmpty()) {
             return renew(cluster, behind, key, now);
         }
@@ -77,8 +88,8 @@ public final class RootRotationLoop implements ControlLoop {
      * Nodes whose certificate was signed by another key, ready nodes first. Outside a rotation, a node that has not
      * reported its certificate yet is left out: it was admitted with the current root.
      */
-    private static List<Node> behind(ClusterState state, String key, boolean rotating) {
-        return state.nodes().values().stream()
+    private static List<Node> behind(Collection<Node> nodes, String key, boolean rotating) {
+        return nodes.stream()
                 .filter(node ->
                         !node.getDescription().getCertificateIssuerPublicKey().equals(key))
                 .filter(node -> rotating

@@ -75,7 +75,8 @@ public final class LoopDriver implements AutoCloseable {
 
     /** Waits until something is touched, no longer than this. */
     void awaitTouch(Duration timeout) throws InterruptedException {
-        updates.await(timeout).ifPresent(update -> unsettled = unsettled.and(update.touched()));
+        updates.await(timeout)
+                .ifPresent(update -> unsettled = unsettled.and(update.listed().touched()));
     }
 
     /**
@@ -98,7 +99,8 @@ public final class LoopDriver implements AutoCloseable {
 
     /** The first half of a pass, which never blocks. Its result must go to {@link #propose}. */
     public List<ChangeSet> decide() {
-        updates.poll().ifPresent(update -> unsettled = unsettled.and(update.touched()));
+        updates.poll()
+                .ifPresent(update -> unsettled = unsettled.and(update.listed().touched()));
         var now = clock.instant();
         if (wakeup.filter(at -> !at.isAfter(now)).isPresent()) {
             unsettled = Touched.EVERYTHING;

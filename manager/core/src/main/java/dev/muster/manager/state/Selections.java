@@ -27,13 +27,14 @@ public record Selections(
         PersistentMap<String, Network> unallocatedNetworks,
         PersistentMap<String, Network> leavingNetworks,
         PersistentMap<String, Node> ingressNodes,
-long slots) {
+        long slots) {
     static final Selections EMPTY = new Selections(
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
-            PersistentMap.ofTexts(), 0);
+            PersistentMap.ofTexts(),
+            0);
 
     /** The network of published ports, if the cluster has one. */
     public Optional<Network> ingress() {
@@ -49,7 +50,7 @@ long slots) {
                     unallocatedNetworks,
                     leavingNetworks,
                     ingressNodes,
-slots + slots((Service) after) - slots((Service) before));
+                    slots + slots((Service) after) - slots((Service) before));
         }
         if (key.kind() == Kind.KIND_NODE) {
             return new Selections(
@@ -57,7 +58,8 @@ slots + slots((Service) after) - slots((Service) before));
                     ingressNetworks,
                     unallocatedNetworks,
                     leavingNetworks,
-                    select(ingressNodes, key, (Node) after, IngressLabel::servesPorts), slots);
+                    select(ingressNodes, key, (Node) after, IngressLabel::servesPorts),
+                    slots);
         }
         if (key.kind() == Kind.KIND_NETWORK) {
             var network = (Network) after;
@@ -70,7 +72,8 @@ slots + slots((Service) after) - slots((Service) before));
                             network,
                             it -> it.getVni() == 0 || it.getIpam().getConfigsCount() == 0),
                     select(leavingNetworks, key, network, it -> it.getPendingDelete() || it.getRetired()),
-ingressNodes, slots);
+                    ingressNodes,
+                    slots);
         }
         return this;
     }

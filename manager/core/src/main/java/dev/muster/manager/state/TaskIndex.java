@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param byRevision how many tasks name a revision
  * @param running how many tasks of a service run and are not told to stop
  * @param waiting tasks that wait for the scheduler and are still wanted, by revision
+ * @param placeless wanted tasks that were considered, and got no node or no address
  * @param failing wanted tasks in whose slot others failed lately, by revision
  * @param loads the total load of the tasks assigned to each node
  */
@@ -33,6 +34,7 @@ record TaskIndex(
         PersistentMap<String, Integer> byRevision,
         PersistentMap<String, Integer> running,
         Index<String, Task> waiting,
+        PersistentMap<String, Task> placeless,
         Index<String, Task> failing,
         PersistentMap<String, NodeLoad> loads) {
     static final TaskIndex EMPTY = new TaskIndex(
@@ -43,6 +45,7 @@ record TaskIndex(
             PersistentMap.ofTexts(),
             PersistentMap.ofTexts(),
             Index.ofTexts(),
+            PersistentMap.ofTexts(),
             Index.ofTexts(),
             PersistentMap.ofTexts());
 
@@ -87,6 +90,7 @@ record TaskIndex(
                 count(before, after),
                 countRunning(before, after),
                 waiting.with(id, awaitedRevision(before), awaitedRevision(after), after),
+                after != null && isPlaceless(after) ? placeless.plus(id, after) : placeless.minus(id),
                 failing.with(id, failingRevision(before), failingRevision(after), after),
                 weigh(before, after, revisions));
     }
@@ -107,6 +111,12 @@ record TaskIndex(
         return task != null && task.getStatus().getState() == TaskState.TASK_PENDING && TaskStates.active(task)
                 ? Ids.revision(task)
                 : null;
+    }
+
+    private static boolean isPlaceless(Task task) {
+        return TaskStates.before(task.getStatus().getState(), TaskState.TASK_ASSIGNED)
+                && !task.getStatus().getErr().isEmpty()
+                && !TaskStates.stopRequested(task);
     }
 
     private static @Nullable String failingRevision(@Nullable Task task) {

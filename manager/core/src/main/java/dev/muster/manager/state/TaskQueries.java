@@ -3,6 +3,7 @@ package dev.muster.manager.state;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +62,11 @@ public final class TaskQueries {
     /** Tasks that wait for a node and are still wanted: by revision id, then by id. */
     public SortedMap<String, ? extends SortedMap<String, Task>> waitingTasks() {
         return index.waiting().entries();
+    }
+
+    /** Wanted tasks that were considered, and got no node or no address, by id. */
+    public Collection<Task> placelessTasks() {
+        return index.placeless().values();
     }
 
     /** Wanted tasks of the revision that remember failures in their slot, by id. */

@@ -8,8 +8,10 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,32 +23,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Touched {
     public static final Touched NOTHING = new Collector().touched();
-    public static final Touched EVERYTHING = new Touched(
-            true, new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), EnumSet.allOf(TouchedPart.class));
+    public static final Touched EVERYTHING = new Touched(true, Collector.ofAllParts());
 
     /** Ids kept before everything counts as touched: a full pass costs less than sets of this size (some megabytes). */
     static final int MAX_KEYS = 20_000;
 
     private final boolean everything;
-    private final SortedSet<ObjectKey> keys;
+    private final Map<Kind, SortedSet<String>> ids;
+    private final int size;
     private final SortedSet<String> services;
     private final SortedSet<String> nodes;
     private final SortedSet<String> roomierNodes;
+    private final SortedSet<String> disturbedNodes;
     private final Set<TouchedPart> parts;
 
-    private Touched(
-            boolean everything,
-            SortedSet<ObjectKey> keys,
-            SortedSet<String> services,
-            SortedSet<String> nodes,
-            SortedSet<String> roomierNodes,
-            Set<TouchedPart> parts) {
+    private Touched(boolean everything, Collector found) {
         this.everything = everything;
-        this.keys = keys;
-        this.services = services;
-        this.nodes = nodes;
-        this.roomierNodes = roomierNodes;
-        this.parts = parts;
+        this.ids = found.ids;
+        this.size = found.size();
+        this.services = found.services;
+        this.nodes = found.nodes;
+        this.roomierNodes = found.roomierNodes;
+        this.disturbedNodes = found.disturbedNodes;
+        this.parts = found.parts;
     }
 
     /** The objects that differ between two states, however many they are. */
@@ -68,27 +67,23 @@ public final class Touched {
     }
 
     public boolean nothing() {
-        return !everything && keys.isEmpty();
+        return !everything && size == 0;
     }
 
     public SortedSet<ObjectKey> keys() {
+        var keys = new TreeSet<ObjectKey>();
+        ids.forEach((kind, ofKind) -> ofKind.forEach(id -> keys.add(new ObjectKey(kind, id))));
         return Collections.unmodifiableSortedSet(keys);
     }
 
     /** The ids of touched objects of a kind, deleted ones too. */
     public SortedSet<String> ids(Kind kind) {
-        var ids = new TreeSet<String>();
-        for (var key : keys) {
-            if (key.kind() == kind) {
-                ids.add(key.id());
-            }
-        }
-        return Collections.unmodifiableSortedSet(ids);
+        return Collections.unmodifiableSortedSet(ids.getOrDefault(kind, Collections.emptySortedSet()));
     }
 
     /** Whether an object of the kind was touched, or may have been. */
     public boolean touches(Kind kind) {
-        return everything || keys.stream().anyMatch(key -> key.kind() == kind);
+        return everything || ids.containsKey(kind);
     }
 
     /** Whether this part of the state was touched, or may have been. */
@@ -114,6 +109,14 @@ public final class Touched {
         return Collections.unmodifiableSortedSet(roomierNodes);
     }
 
+    /**
+     * The {@link #nodes} at which more has happened than that wanted tasks were placed or came closer to running. For
+     * the others, a loop needs to look only at the touched tasks.
+     */
+    public SortedSet<String> disturbedNodes() {
+        return Collections.unmodifiableSortedSet(disturbedNodes);
+    }
+
     /** The union of these touched objects and the other ones. */
     public Touched and(Touched other) {
         return union(List.of(this, other));
@@ -134,7 +137,8 @@ public final class Touched {
         }
         var collector = new Collector();
         for (var one : some) {
-            collector.keys.addAll(one.keys);
+            one.ids.forEach((kind, ids) -> collector.ids(kind).addAll(ids));
+            collector.disturbedNodes.addAll(one.disturbedNodes);
             collector.services.addAll(one.services);
             collector.nodes.addAll(one.nodes);
             collector.roomierNodes.addAll(one.roomierNodes);
@@ -145,29 +149,48 @@ public final class Touched {
 
     /** The number of keys that it holds. */
     int size() {
-        return keys.size();
+        return size;
     }
 
     @Override
     public String toString() {
-        return everything ? "everything" : keys.toString();
+        return everything ? "everything" : keys().toString();
     }
 
     /** Collects what is touched. One thread. */
     static final class Collector {
-        private final SortedSet<ObjectKey> keys = new TreeSet<>();
+        private final Map<Kind, SortedSet<String>> ids = new EnumMap<>(Kind.class);
         private final SortedSet<String> services = new TreeSet<>();
         private final SortedSet<String> nodes = new TreeSet<>();
         private final SortedSet<String> roomierNodes = new TreeSet<>();
+        private final SortedSet<String> disturbedNodes = new TreeSet<>();
         private final Set<TouchedPart> parts = EnumSet.noneOf(TouchedPart.class);
 
+        private static Collector ofAllParts() {
+            var collector = new Collector();
+            collector.parts.addAll(EnumSet.allOf(TouchedPart.class));
+            return collector;
+        }
+
+        private SortedSet<String> ids(Kind kind) {
+            return ids.computeIfAbsent(kind, _ -> new TreeSet<>());
+        }
+
+        private int size() {
+            return ids.values().stream().mapToInt(Set::size).sum();
+        }
+
         void add(ObjectKey key, @Nullable Message before, @Nullable Message after) {
-            keys.add(key);
+            ids(key.kind()).add(key.id());
             if (key.kind() == Kind.KIND_NODE) {
                 nodes.add(key.id());
+                disturbedNodes.add(key.id());
             }
-            note(before);
-            note(after);
+            boolean progress = before instanceof Task was && after instanceof Task now && isProgress(was, now);
+            if (!progress) {
+                note(before, true);
+            }
+            note(after, !progress);
             for (var part : TouchedPart.values()) {
                 if (!parts.contains(part) && part.differs(before, after)) {
                     parts.add(part);
@@ -179,6 +202,14 @@ public final class Touched {
             if (key.kind() == Kind.KIND_NODE && differsForTasks((Node) before, (Node) after)) {
                 roomierNodes.add(key.id());
             }
+        }
+
+        private static boolean isProgress(Task before, Task after) {
+            return TaskStates.active(after)
+                    && !TaskStates.ended(after)
+                    && before.getDesiredState() == after.getDesiredState()
+                    && before.getSuccessor().equals(after.getSuccessor())
+                    && (before.getNodeId().isEmpty() || before.getNodeId().equals(after.getNodeId()));
         }
 
         private static boolean leaves(Task before, @Nullable Task after) {
@@ -199,14 +230,14 @@ public final class Touched {
 
         /** The result. Call it once, and add nothing afterwards. */
         Touched touched() {
-            return keys.size() > MAX_KEYS ? EVERYTHING : all();
+            return size() > MAX_KEYS ? EVERYTHING : all();
         }
 
         private Touched all() {
-            return new Touched(false, keys, services, nodes, roomierNodes, parts);
+            return new Touched(false, this);
         }
 
-        private void note(@Nullable Message object) {
+        private void note(@Nullable Message object, boolean disturbs) {
             switch (object) {
                 case Service service -> services.add(service.getId());
                 case ServiceRevision revision -> services.add(revision.getServiceId());
@@ -214,6 +245,9 @@ public final class Touched {
                     services.add(task.getServiceId());
                     if (!task.getNodeId().isEmpty()) {
                         nodes.add(task.getNodeId());
+                        if (disturbs) {
+                            disturbedNodes.add(task.getNodeId());
+                        }
                     }
                 }
                 case null, default -> {}

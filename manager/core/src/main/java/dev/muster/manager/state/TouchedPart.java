@@ -21,6 +21,14 @@ public enum TouchedPart {
         }
     },
 
+    /** Which nodes are members, and in which role: a node was removed, or has another role. */
+    NODE_RIGHTS {
+        @Override
+        boolean differs(@Nullable Message before, @Nullable Message after) {
+            return before instanceof Node was && !(after instanceof Node now && was.getRole() == now.getRole());
+        }
+    },
+
     /** Addresses and ports that were in use, or kept for a node: tasks that wait for one may get it now. */
     FREE_ADDRESSES {
         @Override

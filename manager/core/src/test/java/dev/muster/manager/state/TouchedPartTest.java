@@ -7,6 +7,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.Node;
+import dev.muster.api.NodeRole;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,41 @@ class TouchedPartTest {
         assertThat(TouchedPart.CLUSTER_SPEC.differs(null, cluster)).isTrue();
         assertThat(TouchedPart.CLUSTER_SPEC.differs(null, task(TaskState.TASK_NEW)))
                 .isFalse();
+    }
+
+    @Test
+    void rightsDifferWhenANodeIsRemovedOrHasAnotherRole() {
+        var worker =
+                Node.newBuilder().setId("node").setRole(NodeRole.ROLE_WORKER).build();
+        var manager = worker.toBuilder().setRole(NodeRole.ROLE_MANAGER).build();
+        assertThat(TouchedPart.NODE_RIGHTS.differs(manager, worker)).isTrue();
+        assertThat(TouchedPart.NODE_RIGHTS.differs(worker, null)).isTrue();
+        assertThat(TouchedPart.NODE_RIGHTS.differs(null, worker)).isFalse();
+        assertThat(TouchedPart.NODE_RIGHTS.differs(
+                        worker, worker.toBuilder().addAttachments(ADDRESS).build()))
+                .isFalse();
+    }
+
+    @Test
+    void aTaskThatComesCloserToRunningDoesNotDisturbItsNode() {
+        var running = task(TaskState.TASK_RUNNING);
+        assertThat(disturbs(task(TaskState.TASK_PENDING), task(TaskState.TASK_ASSIGNED)))
+                .isFalse();
+        assertThat(disturbs(task(TaskState.TASK_STARTING), running)).isFalse();
+        assertThat(disturbs(running, task(TaskState.TASK_FAILED))).isTrue();
+        assertThat(disturbs(
+                        running,
+                        running.toBuilder()
+                                .setDesiredState(TaskState.TASK_SHUTDOWN)
+                                .build()))
+                .isTrue();
+        assertThat(disturbs(running, null)).isTrue();
+    }
+
+    private static boolean disturbs(Task before, @Nullable Task after) {
+        var collector = new Touched.Collector();
+        collector.add(ObjectKey.task("task"), before, after);
+        return !collector.touched().disturbedNodes().isEmpty();
     }
 
     private static boolean frees(@Nullable Message before, @Nullable Message after) {

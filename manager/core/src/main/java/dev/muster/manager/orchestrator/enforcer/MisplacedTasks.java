@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.enforcer;
 
+import dev.muster.api.Availability;
 import dev.muster.api.GenericResource;
 import dev.muster.api.Node;
 import dev.muster.api.Task;
@@ -12,6 +13,7 @@ import dev.muster.manager.placement.FreeResources;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.state.ClusterState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -30,6 +32,7 @@ final class MisplacedTasks {
 
     private final ClusterState state;
     private final Map<String, Map<String, String>> byNode = new HashMap<>();
+    private final Map<List<String>, Constraints> constraints = new HashMap<>();
 
     MisplacedTasks(ClusterState state) {
         this.state = state;
@@ -49,6 +52,27 @@ final class MisplacedTasks {
 
     boolean include(Task task) {
         return on(task.getNodeId()).containsKey(task.getId());
+    }
+
+    /** Whether the task, or its reservation, may be one too many for its node. Reads no other task. */
+    boolean mayInclude(Task task) {
+        var node = state.node(task.getNodeId()).orElse(null);
+        if (node == null) {
+            return false;
+        }
+        var load = state.load(node.getId());
+        var resources = node.getDescription().getResources();
+        return node.getSpec().getAvailability() != Availability.AVAILABILITY_ACTIVE
+                || load.nanoCpus() > resources.getNanoCpus()
+                || load.memoryBytes() > resources.getMemoryBytes()
+                || state.revision(task)
+                                .getTask()
+                                .getResources()
+                                .getReservations()
+                                .getGenericCount()
+                        > 0
+                || task.getAssignedResourcesCount() > 0
+                || isExcluded(task, node);
     }
 
     private Map<String, String> find(String nodeId) {
@@ -101,8 +125,10 @@ final class MisplacedTasks {
         return !matches(current, node) && !matches(own, node);
     }
 
-    private static boolean matches(TaskSpec spec, Node node) {
-        return Constraints.of(spec.getPlacement().getConstraintsList()).matches(node);
+    private boolean matches(TaskSpec spec, Node node) {
+        return constraints
+                .computeIfAbsent(spec.getPlacement().getConstraintsList(), Constraints::of)
+                .matches(node);
     }
 
     private boolean fits(Node node, FreeResources free, Task task) {

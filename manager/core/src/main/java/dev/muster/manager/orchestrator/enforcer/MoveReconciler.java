@@ -36,9 +36,13 @@ public final class MoveReconciler implements ControlLoop {
     }
 
     private static Set<String> nodes(ClusterState state, Touched touched) {
-        var nodes = new TreeSet<>(touched.nodes());
+        var nodes = new TreeSet<>(touched.disturbedNodes());
+        var misplaced = new MisplacedTasks(state);
         for (var id : touched.ids(Kind.KIND_TASK)) {
-            state.task(id).filter(Task::getReplaceRequested).ifPresent(task -> nodes.add(task.getNodeId()));
+            state.task(id)
+                    .filter(task ->
+                            task.getReplaceRequested() || !task.getSuccessor().isEmpty() || misplaced.mayInclude(task))
+                    .ifPresent(task -> nodes.add(task.getNodeId()));
             state.task(id)
                     .filter(task -> SlotTasks.alive(task) && (TaskStates.up(task) || SlotTasks.isPlaceless(task)))
                     .ifPresent(task -> nodes.addAll(replaced(state, task)));

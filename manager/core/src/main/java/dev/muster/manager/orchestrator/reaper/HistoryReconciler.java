@@ -63,6 +63,9 @@ public final class HistoryReconciler implements ControlLoop {
         // The cluster's spec holds the limit for all services.
         var concerned = touched.touches(TouchedPart.CLUSTER_SPEC) ? Touched.EVERYTHING : touched;
         for (var service : services(state, concerned)) {
+            if (!mayHaveSurplus(state, service, clusterLimit)) {
+                continue;
+            }
             var slots = SlotTasks.all(state, service);
             long limit = limit(service, slots.size(), clusterLimit);
             for (var slot : slots) {
@@ -75,6 +78,14 @@ public final class HistoryReconciler implements ControlLoop {
         }
         changeSets.add(changes.build());
         return Decision.propose(changeSets);
+    }
+
+    /** Reads only the sizes of the slots. The index files the tasks of a job's first slot apart, by their nodes. */
+    private static boolean mayHaveSurplus(ClusterState state, Service service, long clusterLimit) {
+        var slots = state.slots(service.getId());
+        long limit = limit(service, slots.size(), clusterLimit);
+        return Mode.of(service) == Mode.REPLICATED_JOB
+                || slots.values().stream().anyMatch(tasks -> tasks.size() > limit);
     }
 
     private static List<Service> services(ClusterState state, Touched touched) {

@@ -2,6 +2,7 @@ package dev.muster.manager.orchestrator.replicated;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Service;
+import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
@@ -14,6 +15,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +42,35 @@ public final class ReplicatedReconciler implements ControlLoop {
         var changeSets = new ArrayList<ChangeSet>();
         var limit = new PassLimit(state, now);
         for (var service : Mode.touched(state, touched, Mode.REPLICATED)) {
-            reconcile(state, service, limit, now, random, changeSets);
+            if (!isComplete(state, service)) {
+                reconcile(state, service, limit, now, random, changeSets);
+            }
         }
         return limit.decided(Decision.propose(changeSets));
+    }
+
+    /** Whether the service has as many slots as replicas, and all are alive. Much cheaper than a look at each slot's history. */
+    private static boolean isComplete(ClusterState state, Service service) {
+        var slots = state.slots(service.getId());
+        if (slots.size() != Mode.replicas(service)
+                || (!slots.isEmpty() && slots.firstKey().number() == 0)) {
+            return false;
+        }
+        for (var tasks : slots.values()) {
+            if (!hasLiveTask(tasks.values())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean hasLiveTask(Collection<Task> tasks) {
+        for (var task : tasks) {
+            if (SlotTasks.alive(task)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void reconcile(

@@ -48,7 +48,6 @@ public final class RestartReconciler implements ControlLoop {
             TaskState.TASK_FAILED,
             TaskState.TASK_REJECTED,
             TaskState.TASK_ORPHANED);
-    private static final Set<TaskState> UNPLACED = EnumSet.of(TaskState.TASK_NEW, TaskState.TASK_PENDING);
 
     /** Keeps one pass, and what it proposes in one step, small; the accepted changes trigger the next pass. */
     private static final int MAX_RESTARTS = 1000;
@@ -111,14 +110,11 @@ public final class RestartReconciler implements ControlLoop {
                 });
             }
         }
-        for (var desired : WANTED) {
-            for (var observed : UNPLACED) {
-                state.taskQueries().tasksIn(desired, observed).values().stream()
-                        .filter(SlotTasks::isPlaceless)
-                        .filter(task -> state.service(task.getServiceId())
-                                .flatMap(service -> comingBack(service, task, replacements))
-                                .isPresent())
-                        .forEach(task -> found.put(task.getId(), task));
+        for (var task : state.taskQueries().placelessTasks()) {
+            if (state.service(task.getServiceId())
+                    .flatMap(service -> comingBack(service, task, replacements))
+                    .isPresent()) {
+                found.put(task.getId(), task);
             }
         }
         return found.values();

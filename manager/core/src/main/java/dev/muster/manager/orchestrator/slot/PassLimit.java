@@ -60,7 +60,7 @@ public final class PassLimit {
         return wanted == 0 ? 0 : share(wanted);
     }
 
-    /** The decision, with an immediate wakeup if work was left over. */
+    /** The decision, with an immediate wakeup if a service got no turn. */
     public Decision decided(Decision decision) {
         return again.map(decision::orWakeAt).orElse(decision);
     }
@@ -69,7 +69,8 @@ public final class PassLimit {
         long maximum = Math.min(left, left / 2 + 1);
         int share = (int) (Long.compareUnsigned(wanted, maximum) < 0 ? wanted : maximum);
         left -= share;
-        if (share != wanted) {
+        // A service that gets a part is touched by it, and so has its turn again. A wakeup would read all services.
+        if (share == 0) {
             again(now);
         }
         return share;

@@ -10,7 +10,6 @@ import dev.muster.manager.loop.Decision;
 import dev.muster.manager.orchestrator.slot.Mode;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.state.ClusterState;
-import dev.muster.manager.state.ObjectKey;
 import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.Optional;
@@ -98,7 +97,8 @@ public final class UpdateReconciler implements ControlLoop {
             case UPDATING, ROLLBACK_STARTED, PAUSED, ROLLBACK_PAUSED -> true;
             case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED ->
                 outdated.contains(service.getId())
-                        || ((touched.everything() || touched.keys().contains(ObjectKey.service(service.getId())))
+                        || ((touched.everything()
+                                        || touched.ids(Kind.KIND_SERVICE).contains(service.getId()))
                                 && !UpdatableSlots.allOfPresentRevision(state, service));
         };
     }
