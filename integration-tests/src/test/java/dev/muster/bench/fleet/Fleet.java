@@ -1,6 +1,7 @@
 package dev.muster.bench.fleet;
 
 import dev.muster.api.Availability;
+import dev.muster.api.IngressLabel;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.Resources;
 import dev.muster.pki.Enrollment;
@@ -31,8 +32,6 @@ import java.util.random.RandomGenerator;
  * {@link #await} and {@link #close}; the rest is for the nodes.
  */
 final class Fleet implements AutoCloseable {
-    static final String INGRESS_LABEL = "muster.ingress";
-
     private static final int JOINS_AT_ONCE = 16;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(200);
@@ -83,7 +82,7 @@ final class Fleet implements AutoCloseable {
                 .putEngineLabels("rack", "rack-" + number % 30)
                 .putEngineLabels("disk", number % 4 == 0 ? "hdd" : "ssd")
                 .putEngineLabels("serial", "serial-" + number)
-                .putEngineLabels(INGRESS_LABEL, Boolean.toString(ingress))
+                .putEngineLabels(IngressLabel.KEY, Boolean.toString(ingress))
                 .clearDashboard()
                 .clearClosedToContainers()
                 .clearNetwork()

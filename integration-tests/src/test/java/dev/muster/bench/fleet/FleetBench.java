@@ -3,6 +3,7 @@ package dev.muster.bench.fleet;
 import dev.muster.api.Availability;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
+import dev.muster.api.IngressLabel;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.Node;
 import dev.muster.api.ServiceSpec;
@@ -16,12 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The steps of {@code bench.sh fleet}, in their order. Each prints its figures, and fails after a time limit. */
 final class FleetBench {
-    private static final int CREATES_AT_ONCE = 8;
+    private static final int CREATES_AT_ONCE = 64;
     private static final Duration IDLE = Duration.ofSeconds(10);
     private static final Duration SETTLING = Duration.ofMinutes(2);
 
@@ -75,6 +77,7 @@ final class FleetBench {
         for (var node : real) {
             var update = UpdateNodeRequest.newBuilder().setId(node.getId());
             update.setSpec(node.getSpec().toBuilder().setAvailability(Availability.AVAILABILITY_DRAIN));
+            update.getSpecBuilder().getAnnotationsBuilder().putLabels(IngressLabel.KEY, "false");
             leader.api()
                     .call(
                             ControlCalls.updateNode(),
@@ -104,7 +107,12 @@ final class FleetBench {
             var api = threads.submit(() -> users.callApi(name, node.nodeId()));
             var pages = threads.submit(() -> users.loadPages(name, node.nodeId()));
             try {
-                Parallel.forEach(services.size() - 1, CREATES_AT_ONCE, i -> create(services.get(i + 1)));
+                Parallel.forEach(services.size() - 1, CREATES_AT_ONCE, i -> {
+                    create(services.get(i + 1));
+                    if (i % 500 == 499) {
+                        System.err.println((i + 1) + " of " + services.size() + " services are created");
+                    }
+                });
                 awaitTasks();
             } finally {
                 users.stop();
@@ -141,7 +149,11 @@ final class FleetBench {
     private void idle() throws IOException {
         var step = new Step();
         pause(IDLE);
-        figure("leader.idle", 100 * step.leaderSeconds() / step.seconds(), "%", "of a processor, with heartbeats only");
+        figure(
+                "leader.idle",
+                100 * (step.leaderSeconds() - step.compilerSeconds()) / step.seconds(),
+                "%",
+                "of a processor, with heartbeats only, without the compiler");
         figure("leader.rss", leader.residentBytes() / MIB, "MiB", "resident memory");
         figure("leader.pause", leader.longestPause().toMillis(), "ms", "the longest so far");
         figure("elections", term() - expectedTerm, "terms", "that nobody caused, from the last join until now");
@@ -156,7 +168,9 @@ final class FleetBench {
         long down = calledDown();
         var step = new Step();
         leader.process().destroyForcibly();
-        leader.process().onExit().join();
+        while (leader.process().isAlive()) {
+            pause(Duration.ofMillis(10));
+        }
         findLeader();
         double serves = step.seconds();
         figure("failover.serves", serves, "s", "from the kill of the leader until another manager answers a read");
@@ -233,9 +247,9 @@ final class FleetBench {
     private void findLeader() throws IOException {
         var living =
                 managers.stream().filter(manager -> manager.process().isAlive()).toList();
-        var step = new Step();
+        long begin = fleet.nanoTime().getAsLong();
         var problem = "no manager leads";
-        while (step.seconds() < SETTLING.toSeconds()) {
+        while (fleet.nanoTime().getAsLong() - begin < SETTLING.toNanos()) {
             try {
                 for (var node : managerNodes(living.getFirst().api())) {
                     for (var manager : living) {
@@ -280,9 +294,18 @@ final class FleetBench {
         private final long beginNanos = fleet.nanoTime().getAsLong();
         private final long rows = fleet.receivedRows();
         private final Duration own = ownTime();
-        private final Map<RealManager, Duration> used = managers.stream()
-                .filter(manager -> manager.process().isAlive())
-                .collect(Collectors.toMap(manager -> manager, RealManager::processorTime));
+        private final Map<RealManager, Duration> used = ofManagers(RealManager::processorTime);
+        private final Map<RealManager, Duration> compiled = ofManagers(RealManager::compilerTime);
+
+        private Map<RealManager, Duration> ofManagers(Function<RealManager, Duration> time) {
+            return managers.stream()
+                    .filter(manager -> manager.process().isAlive())
+                    .collect(Collectors.toMap(manager -> manager, time));
+        }
+
+        double compilerSeconds() {
+            return leader.compilerTime().minus(compiled.get(leader)).toMillis() / 1e3;
+        }
 
         private static Duration ownTime() {
             return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
@@ -298,6 +321,7 @@ final class FleetBench {
 
         void print(String name, String context) {
             figure(name, seconds(), "s", context);
+            figure(name + ".compiler", compilerSeconds(), "s", "of the leader's processor time");
             figure(
                     name + ".leader",
                     leaderSeconds(),

@@ -2,6 +2,7 @@ package dev.muster.bench.fleet;
 
 import dev.muster.cluster.UnixHttp;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ record RealManager(String address, Path directory, ProcessHandle process) {
     private static final Pattern PAUSE = Pattern.compile("Total: (\\d+) ns");
     private static final Pattern SILENT = Pattern.compile("node (\\w+) is silent");
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
+    private static final Pattern COMPILER = Pattern.compile("CompilerThre\\)(?: \\S+){11} (\\d+) (\\d+)");
     private static final Pattern LIVE = Pattern.compile("Total\\s+\\d+\\s+(\\d+)");
 
     /** From {@code ADDRESS,DIRECTORY,PID}. */
@@ -42,6 +44,26 @@ record RealManager(String address, Path directory, ProcessHandle process) {
                 .totalCpuDuration()
                 .orElseThrow(() -> new IllegalStateException(
                         "the manager at " + address + " has ended: see " + directory.resolve("log")));
+    }
+
+    /** The part of {@link #processorTime} that the JVM's compilers have taken. A new daemon compiles for minutes. */
+    Duration compilerTime() {
+        long ticks = 0;
+        try (var threads = Files.newDirectoryStream(Path.of("/proc/" + process.pid() + "/task"))) {
+            for (var thread : threads) {
+                try {
+                    var stat = COMPILER.matcher(Files.readString(thread.resolve("stat")));
+                    ticks += stat.find() ? Long.parseLong(stat.group(1)) + Long.parseLong(stat.group(2)) : 0;
+                } catch (IOException e) {
+                    if (Files.exists(thread)) {
+                        throw e;
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Duration.ofMillis(10 * ticks);
     }
 
     long residentBytes() throws IOException {

@@ -1,5 +1,6 @@
 package dev.muster.bench.fleet;
 
+import dev.muster.api.IngressLabel;
 import dev.muster.api.NodeDescription;
 import dev.muster.pki.ManagerAddress;
 import dev.muster.pki.ManagerChannel;
@@ -46,7 +47,7 @@ final class SimulatedNode {
     }
 
     boolean servesPublishedPorts() {
-        return Boolean.parseBoolean(description.getEngineLabelsOrThrow(Fleet.INGRESS_LABEL));
+        return Boolean.parseBoolean(description.getEngineLabelsOrThrow(IngressLabel.KEY));
     }
 
     void connect() {

@@ -29,7 +29,7 @@ final class Users {
     /** The durations of one user's requests. */
     record Latency(List<Duration> sorted, int failed, String slowest) {
         Duration percentile(int percent) {
-            return sorted.get((sorted.size() - 1) * percent / 100);
+            return sorted.get(Math.ceilDiv(sorted.size() * percent, 100) - 1);
         }
     }
 
