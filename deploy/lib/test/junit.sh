@@ -32,7 +32,7 @@ build_and_verify() {
 launch() {
     local folder=$results/$1 status=0 compiler=(-XX:TieredStopAtLevel=1)
     if [[ $4 == "$sealing_much" || $4 =~ ^$sealing_much$ ]]; then
-        # As in bin/musterd.
+        # bin/musterd says why.
         compiler=('-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.'{GHASH,CounterMode}'::*,0.01')
     fi
     mkdir -p "$folder"
