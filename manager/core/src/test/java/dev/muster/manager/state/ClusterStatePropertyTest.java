@@ -181,6 +181,10 @@ class ClusterStatePropertyTest {
                     : state.serviceNamed("SVC-" + service.getId()).isPresent();
             assertThat(named).isTrue();
         }
+        requireNetworkIndexesMatch(state, tasks);
+    }
+
+    private static void requireNetworkIndexesMatch(ClusterState state, List<Task> tasks) {
         for (var network : state.networks().keySet()) {
             var holders = new TreeMap<String, Integer>();
             state.services().values().stream()
