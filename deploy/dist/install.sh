@@ -11,7 +11,7 @@ root=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 missing=()
 for command in containerd runc nft; do command -v "$command" >/dev/null || missing+=("$command"); done
 [ "${#missing[@]}" -eq 0 ] ||
-    die "not installed: ${missing[*]}; on Debian: apt-get install --no-install-recommends containerd runc crun nftables tini apparmor ca-certificates"
+    die "not installed: ${missing[*]}; on Debian: apt-get install --no-install-recommends containerd runc crun nftables pigz tini apparmor ca-certificates"
 
 "$root/runtime/bin/java" --version >/dev/null ||
     die "the archive's Java does not run on this host ($(uname -m)), see above: it is for another architecture, or needs newer libraries"

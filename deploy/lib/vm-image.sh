@@ -7,7 +7,7 @@ in_the_image=linux-image-cloud-$architecture,systemd-sysv,udev,kmod,iproute2,pro
 # Large dependencies: under emulation, their installation alone would take minutes. The arm64 machine has Muster's
 # recommended packages, but not what these recommend.
 if [ "$architecture" = arm64 ]; then
-    in_the_image+=,ca-certificates,containerd,crun,tini,wireguard-tools recommends=0
+    in_the_image+=,ca-certificates,containerd,crun,pigz,tini,wireguard-tools recommends=0
 else
     in_the_image+=,ca-certificates,python3,criu recommends=1
 fi
