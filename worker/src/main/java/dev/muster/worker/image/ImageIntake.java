@@ -85,13 +85,14 @@ final class ImageIntake {
     private void takeLayers(StoredImage image, Source source, boolean whole, String lease, PullProgress progress)
             throws InterruptedException {
         List<Descriptor> all = image.manifest().layers();
-        int unpacked = layers.unpacked(image.diffIds());
+        int unpacked = layers.unpacked(image.diffIds(), lease);
         List<Integer> missing = new ArrayList<>();
         for (int index = 0; index < all.size(); index++) {
             Descriptor layer = all.get(index);
             if (index < unpacked && (!whole || store.claim(layer.digest(), lease))) {
                 progress.layer(layer.digest(), Phase.PRESENT, layer.size(), layer.size());
             } else {
+                progress.layer(layer.digest(), Phase.WAITING, 0, layer.size());
                 missing.add(index);
             }
         }

@@ -1,6 +1,8 @@
 package dev.muster.worker.image;
 
 import dev.muster.containerd.diff.ApplyRequest;
+import dev.muster.containerd.leases.AddResourceRequest;
+import dev.muster.containerd.leases.Resource;
 import dev.muster.containerd.snapshots.CommitSnapshotRequest;
 import dev.muster.containerd.snapshots.PrepareSnapshotRequest;
 import dev.muster.containerd.snapshots.StatSnapshotRequest;
@@ -32,10 +34,10 @@ final class LayerStack {
         this.random = random;
     }
 
-    /** How many of the lowest layers are unpacked already. */
-    int unpacked(List<String> diffIds) {
+    /** How many of the lowest layers are unpacked already. They stay for as long as the lease lasts. */
+    int unpacked(List<String> diffIds, String lease) {
         for (int count = diffIds.size(); count > 0; count--) {
-            if (has(Digests.chainId(diffIds, count))) {
+            if (claim(Digests.chainId(diffIds, count), lease)) {
                 return count;
             }
         }
@@ -52,11 +54,24 @@ final class LayerStack {
                 .isPresent();
     }
 
+    /** Keeps a chain for as long as the lease lasts. False if it is not there. */
+    private boolean claim(String chainId, String lease) {
+        if (!has(chainId)) {
+            return false;
+        }
+        var request = AddResourceRequest.newBuilder()
+                .setId(lease)
+                .setResource(Resource.newBuilder().setId(chainId).setType("snapshots/" + ContainerdClient.SNAPSHOTTER));
+        client.call("keep file system " + chainId, () -> client.leases().addResource(request.build()));
+        // The garbage collector may have been faster.
+        return has(chainId);
+    }
+
     /** Unpacks layer number {@code index} onto those below it. If another caller is doing that, waits for it instead. */
     void unpack(Descriptor layer, List<String> diffIds, int index, String lease) throws InterruptedException {
         String chainId = Digests.chainId(diffIds, index + 1);
         try (var _ = chains.lock(chainId)) {
-            if (!has(chainId)) {
+            if (!claim(chainId, lease)) {
                 apply(layer, diffIds, index, lease);
             }
         }

@@ -7,6 +7,7 @@ public interface PullProgress {
     /** The phase of one layer. */
     enum Phase {
         PRESENT,
+        WAITING,
         DOWNLOADING,
         DOWNLOADED,
         UNPACKED

@@ -132,7 +132,9 @@ class ImageIntakeRealTest {
     void unpacksALayerWhileTheNextIsStillMissing() throws Exception {
         answer(1, firstUnpacked, ScriptedRegistry.bytes(200, blob(layers.get(1).digest())));
         assertThat(stack.has(take().chainId())).isTrue();
-        assertThat(phases).containsSubsequence("0 UNPACKED", "1 DOWNLOADED", "1 UNPACKED", "2 UNPACKED");
+        assertThat(phases)
+                .startsWith("0 WAITING", "1 WAITING", "2 WAITING")
+                .containsSubsequence("0 UNPACKED", "1 DOWNLOADED", "1 UNPACKED", "2 UNPACKED");
     }
 
     @Test
@@ -152,10 +154,14 @@ class ImageIntakeRealTest {
     }
 
     @Test
-    void doesNotUnpackWhatAnotherPullHasUnpacked() throws Exception {
+    void keepsWhatAnotherPullHasUnpackedWhenThatPullEnds() throws Exception {
         StoredImage image = take();
+        String other = lease;
+        lease = records.openLease();
         // With the wrong blob, a second unpacking would fail.
         stack.unpack(layers.getFirst(), image.diffIds(), 2, lease);
+        records.closeLease(other);
+        records.collectNow();
         assertThat(stack.has(image.chainId())).isTrue();
     }
 }

@@ -22,8 +22,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Image transfers to and from this node: {@code docker pull}, {@code push}, {@code save}, {@code load} and
@@ -86,19 +85,17 @@ public record DockerTransfers(UserImages images, HostEvents events) {
 
     private void pull(ImageReference ref, String platform, String auth, ProgressStream messages)
             throws InterruptedException {
-        Set<String> begun = ConcurrentHashMap.newKeySet();
+        var begun = new AtomicBoolean();
         PullProgress progress = (layer, phase, done, total) -> {
             String id = shortId(layer);
-            if (begun.isEmpty() && begun.add("")) {
+            if (!begun.getAndSet(true)) {
                 messages.send(DockerJson.object()
                         .put("status", "Pulling from " + ref.repository())
                         .put("id", ref.reference()));
             }
-            if (phase != PullProgress.Phase.PRESENT && begun.add(id)) {
-                messages.status(id, "Pulling fs layer");
-            }
             switch (phase) {
                 case PRESENT -> messages.status(id, "Already exists");
+                case WAITING -> messages.status(id, "Pulling fs layer");
                 case DOWNLOADING -> messages.count(id, "Downloading", done, total);
                 case DOWNLOADED -> messages.status(id, "Download complete");
                 case UNPACKED -> messages.status(id, "Pull complete");
@@ -144,6 +141,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
             String id = shortId(layer);
             switch (phase) {
                 case PRESENT -> messages.status(id, "Layer already exists");
+                case WAITING -> messages.status(id, "Waiting");
                 case DOWNLOADING -> messages.count(id, "Pushing", done, total);
                 case DOWNLOADED, UNPACKED -> messages.status(id, "Pushed");
             }
