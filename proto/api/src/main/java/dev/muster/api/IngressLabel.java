@@ -9,9 +9,9 @@ public final class IngressLabel {
 
     private IngressLabel() {}
 
-    /** Whether the node serves published ports. A node label overrides an engine label. */
+    /** Whether the node serves published ports. A node label overrides an engine label, which is unknown until the node has described itself. */
     public static boolean servesPorts(Node node) {
-        var own = node.getDescription().getEngineLabelsOrDefault(KEY, "true");
+        var own = node.getDescription().getEngineLabelsOrDefault(KEY, Boolean.toString(node.hasDescription()));
         return !node.getSpec().getAnnotations().getLabelsOrDefault(KEY, own).equalsIgnoreCase("false");
     }
 

@@ -70,8 +70,9 @@ final class AssignmentFeed implements StopOrder.Listener {
      * Moves the target on to the next state.
      *
      * @param changes the changes from the previous state to that one
+     * @return whether there is something to send now
      */
-    void mark(NetworkTables next, TableChanges changes) {
+    boolean mark(NetworkTables next, TableChanges changes) {
         lock.lock();
         try {
             target = next;
@@ -81,9 +82,10 @@ final class AssignmentFeed implements StopOrder.Listener {
                     items.markNetworks();
                     tables.markMembership(next);
                 }
-                tables.mark(next, changes.tables());
+                tables.mark(next, changes);
             }
             signalIfDue();
+            return due();
         } finally {
             lock.unlock();
         }
@@ -94,6 +96,17 @@ final class AssignmentFeed implements StopOrder.Listener {
         lock.lock();
         try {
             items.markHeld();
+            signalIfDue();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Has the changes sent that {@linkplain TableChanges#unhurried could wait}. */
+    void hurry() {
+        lock.lock();
+        try {
+            tables.hurry();
             signalIfDue();
         } finally {
             lock.unlock();

@@ -21,9 +21,11 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
@@ -55,6 +57,9 @@ final class Dispatcher implements AutoCloseable {
     /** A round for so few nodes needs no pause. */
     private static final int FEW_NODES = 10;
 
+    /** The nodes that get the changes that can wait. Otherwise each join would cost a set for every node. */
+    private static final int UNHURRIED_PER_SECOND = 50;
+
     private final ClusterStates.Subscription updates;
     private final ClusterStates states;
     private final LongSupplier nanoTime;
@@ -81,6 +86,9 @@ final class Dispatcher implements AutoCloseable {
     private boolean feedsBehind;
 
     private long feedsMovedNanos;
+
+    /** The feeds with changes that can wait, those that have waited longest first. Only that thread, too. */
+    private final SequencedSet<AssignmentFeed> unhurried = new LinkedHashSet<>();
 
     /**
      * @param term the Raft term of the leadership
@@ -292,18 +300,28 @@ final class Dispatcher implements AutoCloseable {
             sessionUpdates.send(sessions, update);
         }
         // Without the lock: a feed may be busy with a large table, and heartbeats must not wait for that.
-        feeds.forEach(feed -> feed.mark(next, changes));
+        int told = 0;
+        for (var feed : feeds) {
+            if (feed.mark(next, changes)) {
+                told++;
+            } else if (!changes.unhurried().isEmpty()) {
+                unhurried.add(feed);
+            }
+        }
         feedsBehind = true;
         update.touched().ids(Kind.KIND_NODE).stream()
                 .filter(nodeId -> update.after().node(nodeId).isEmpty())
                 .forEach(this::removed);
-        return feeds.size();
+        return told;
     }
 
-    /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. */
+    /** Lets feeds for which nothing differs go on to the newest state, so that none keeps an old one in memory. Once a second. */
     private void moveFeedsOn() {
         long now = nanoTime.getAsLong();
-        if (feedsBehind && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
+        if ((feedsBehind || !unhurried.isEmpty()) && now - feedsMovedNanos >= MAX_WAIT.toNanos()) {
+            for (int i = 0; i < UNHURRIED_PER_SECOND && !unhurried.isEmpty(); i++) {
+                unhurried.removeFirst().hurry();
+            }
             var newest = tables();
             feeds().forEach(feed -> feed.mark(newest, TableChanges.NONE));
             feedsBehind = false;

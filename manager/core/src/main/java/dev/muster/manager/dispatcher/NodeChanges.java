@@ -39,7 +39,8 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> networks) {
                     if (!before.node(id)
                                     .map(Node::getAttachmentsList)
                                     .equals(after.node(id).map(Node::getAttachmentsList))
-                            || servesPorts(before, id) != servesPorts(after, id)) {
+                            || before.selections().servesPorts(id)
+                                    != after.selections().servesPorts(id)) {
                         changes.networks.add(id);
                     }
                 }
@@ -72,10 +73,6 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> networks) {
         if (!task.getNodeId().isEmpty()) {
             tasks.computeIfAbsent(task.getNodeId(), _ -> new HashSet<>()).add(task.getId());
         }
-    }
-
-    private static boolean servesPorts(ClusterState state, String nodeId) {
-        return state.selections().ingressNodes().containsKey(nodeId);
     }
 
     private static Stream<Task> tasksUsing(ClusterState state, ObjectKey used) {

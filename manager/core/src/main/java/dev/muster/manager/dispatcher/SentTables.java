@@ -4,7 +4,6 @@ import dev.muster.api.AssignmentChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,6 +23,9 @@ final class SentTables {
     private final Set<TableId> dropped = new TreeSet<>();
 
     private boolean membershipMarked;
+
+    /** Whether the backlogs are a reason to send. Otherwise they go along with the next set. */
+    private boolean urgent;
 
     /** The unsent changes of one table, oldest first. */
     private static final class Backlog {
@@ -48,13 +50,15 @@ final class SentTables {
         tables.stream().filter(table -> !next.contains(table)).forEach(this::drop);
     }
 
-    void mark(NetworkTables target, Map<TableId, Map<ItemKey, AssignmentChange>> changes) {
+    void mark(NetworkTables target, TableChanges all) {
+        var changes = all.tables();
         for (var table : changes.size() < tables.size() ? changes.keySet() : tables) {
             var step = changes.get(table);
             if (step != null && tables.contains(table) && !dropped.contains(table)) {
                 var backlog = backlogs.computeIfAbsent(table, _ -> new Backlog());
                 backlog.steps.add(step.values());
                 backlog.rows += step.size();
+                urgent |= !all.unhurried().contains(table);
                 // Removing all rows and sending them again takes twice the size of the table.
                 if (backlog.rows > AssignmentMessages.MAX_CHANGES
                         && backlog.rows > 2 * target.of(table).rows().size()) {
@@ -70,7 +74,12 @@ final class SentTables {
     }
 
     boolean marked() {
-        return membershipMarked || !backlogs.isEmpty() || !dropped.isEmpty();
+        return membershipMarked || urgent || !dropped.isEmpty();
+    }
+
+    /** Marks the changes that could wait. */
+    void hurry() {
+        urgent = !backlogs.isEmpty();
     }
 
     /** Adds the changes that lead from the sent tables to the target. They count as sent from now on. */
@@ -91,5 +100,6 @@ final class SentTables {
         backlogs.clear();
         dropped.clear();
         membershipMarked = false;
+        urgent = false;
     }
 }

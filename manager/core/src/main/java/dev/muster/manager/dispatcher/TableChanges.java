@@ -4,6 +4,7 @@ import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.Kind;
+import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.ServiceRevision;
@@ -19,15 +20,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The changes for agents that result from one step of the state, computed once for all sessions. Changes to network
  * tables are listed row by row; the nodes' own items are only named. The cost is proportional to what was touched.
  * Immutable.
+ *
+ * @param unhurried the tables whose changes can wait. They only add nodes that serve no published ports, for other such
+ *     nodes. Two of these have nothing to send each other until they share a network, and they hear of that at once.
  */
-record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChange>> tables) {
-    static final TableChanges NONE = new TableChanges(new NodeChanges(Map.of(), Set.of()), Map.of());
+record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChange>> tables, Set<TableId> unhurried) {
+    static final TableChanges NONE = new TableChanges(new NodeChanges(Map.of(), Set.of()), Map.of(), Set.of());
 
     /** @param update a {@linkplain ClusterStates.Update#listed listed} one */
     static TableChanges of(ClusterStates.Update update) {
@@ -38,7 +43,10 @@ record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChang
         var services = touched.ids(Kind.KIND_SERVICE);
         services.forEach(collector::service);
         collector.names(services);
-        return new TableChanges(NodeChanges.of(update), collector.tables);
+        var unhurried = collector.tables.keySet().stream()
+                .filter(table -> table.peersOnly() && !collector.peersAreUrgent)
+                .collect(Collectors.toSet());
+        return new TableChanges(NodeChanges.of(update), collector.tables, unhurried);
     }
 
     /**
@@ -58,6 +66,7 @@ record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChang
         private final ClusterState before;
         private final ClusterState after;
         private final Map<TableId, Map<ItemKey, AssignmentChange>> tables = new HashMap<>();
+        private boolean peersAreUrgent;
 
         private Collector(ClusterState before, ClusterState after) {
             this.before = before;
@@ -91,6 +100,17 @@ record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChang
                         network,
                         NetworkItems.containers(before, network, id),
                         NetworkItems.containers(after, network, id));
+            }
+            // Others may not have been sent its row yet.
+            if (!before.selections().servesPorts(id) && after.selections().servesPorts(id)) {
+                after.selections()
+                        .ingress()
+                        .map(Network::getId)
+                        .ifPresent(ingress -> put(
+                                ingress,
+                                ItemKey.peer(ingress, id),
+                                Optional.empty(),
+                                NetworkItems.peer(after, ingress, id)));
             }
             if (!reach(old).equals(reach(current))) {
                 for (Task task : after.tasksByNode(id).values()) {
@@ -169,6 +189,9 @@ record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChang
                 if (key.type() == AssignmentKey.Type.NETWORK_PEER && NetworkItems.isIngress(after, network)) {
                     tables.computeIfAbsent(new TableId(network, true), _ -> new TreeMap<>())
                             .put(key, change);
+                    peersAreUrgent |= old.isPresent()
+                            || after.selections()
+                                    .servesPorts(change.getSet().getPeer().getNodeId());
                 }
             }
         }

@@ -19,7 +19,7 @@ record TableId(String networkId, boolean peersOnly) implements Comparable<TableI
     /** The tables that a node is to have. */
     static SortedSet<TableId> of(ClusterState state, String nodeId) {
         var tables = new TreeSet<TableId>();
-        boolean servesPorts = state.selections().ingressNodes().containsKey(nodeId);
+        boolean servesPorts = state.selections().servesPorts(nodeId);
         for (var networkId : NetworkItems.networks(state, nodeId)) {
             state.network(networkId)
                     .ifPresent(network ->

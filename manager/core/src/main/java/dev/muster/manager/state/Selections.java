@@ -41,6 +41,10 @@ public record Selections(
         return ingressNetworks.values().stream().findFirst();
     }
 
+    public boolean servesPorts(String nodeId) {
+        return ingressNodes.containsKey(nodeId);
+    }
+
     /** The selections after an object was written, or deleted ({@code after} null). */
     Selections with(ObjectKey key, @Nullable Message before, @Nullable Message after) {
         if (key.kind() == Kind.KIND_SERVICE) {

@@ -66,6 +66,7 @@ class RandomAssignmentsTest {
                 });
                 for (var nodeId : others.keySet()) {
                     if (random.nextInt(3) == 0) {
+                        others.get(nodeId).hurry();
                         agents.put(
                                 nodeId,
                                 Cluster3.apply(
