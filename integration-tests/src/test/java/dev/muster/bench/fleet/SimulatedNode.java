@@ -12,6 +12,7 @@ import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -23,7 +24,8 @@ import java.util.Optional;
  */
 final class SimulatedNode {
     private final Fleet fleet;
-    private final TlsContexts tls;
+    private final NodeIdentity identity;
+    private final SslContext tls;
     private final InetAddress address;
     private final NodeDescription description;
     private final ManagerSearch search;
@@ -34,7 +36,8 @@ final class SimulatedNode {
 
     SimulatedNode(Fleet fleet, NodeIdentity identity, InetAddress address, NodeDescription description) {
         this.fleet = fleet;
-        this.tls = new TlsContexts(identity, fleet.clock());
+        this.identity = identity;
+        this.tls = new TlsContexts(identity, fleet.clock()).client();
         this.address = address;
         this.description = description;
         this.search = new ManagerSearch(fleet.managers(), fleet.nanoTime(), fleet.random());
@@ -43,7 +46,7 @@ final class SimulatedNode {
     }
 
     NodeIdentity identity() {
-        return tls.identity();
+        return identity;
     }
 
     boolean servesPublishedPorts() {
@@ -68,7 +71,7 @@ final class SimulatedNode {
                         return new InetSocketAddress(address, 0);
                     }
                 })
-                .sslContext(tls.client())
+                .sslContext(tls)
                 .flowControlWindow(ManagerChannel.FLOW_WINDOW_BYTES)
                 .maxInboundMessageSize(ManagerChannel.MAX_MESSAGE_BYTES)
                 .eventLoopGroup(fleet.loop())

@@ -55,11 +55,11 @@ public final class AnonymousLimits {
     private record Usage(AtomicLong bytes, AtomicInteger calls) {}
 
     /** Makes the server apply these limits to each connection, call and message. */
-    public void guard(NettyServerBuilder server) {
+    public void guard(NettyServerBuilder server, HandshakeQueue handshakes) {
         server.channelFactory(() -> {
                     // Netty's default socket would accept IPv6 on 0.0.0.0 too. Guards and firewall rules cover IPv4.
                     var listening = new EpollServerSocketChannel(SocketProtocolFamily.INET);
-                    listening.pipeline().addFirst(new AcceptHandler());
+                    listening.pipeline().addFirst(new AcceptHandler(handshakes));
                     return listening;
                 })
                 .addTransportFilter(new HandshakeFilter())
@@ -88,9 +88,15 @@ public final class AnonymousLimits {
 
     /** The handler of the listening socket: sees each connection first. */
     private final class AcceptHandler extends ChannelInboundHandlerAdapter {
+        private final HandshakeQueue handshakes;
+
+        AcceptHandler(HandshakeQueue handshakes) {
+            this.handshakes = handshakes;
+        }
+
         @Override
         public void channelRead(ChannelHandlerContext context, Object connection) {
-            ((Channel) connection).pipeline().addFirst(new ConnectionHandler());
+            ((Channel) connection).pipeline().addFirst(new ConnectionHandler(), handshakes.gate());
             context.fireChannelRead(connection);
         }
     }

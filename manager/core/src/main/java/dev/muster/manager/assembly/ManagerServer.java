@@ -4,6 +4,8 @@ import dev.muster.manager.ManagerFailure;
 import dev.muster.manager.access.AccessInterceptor;
 import dev.muster.manager.access.AccessWatch;
 import dev.muster.manager.access.AnonymousLimits;
+import dev.muster.manager.access.HandshakeQueue;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.pki.ManagerChannel;
 import dev.muster.pki.TlsContexts;
@@ -13,6 +15,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -63,10 +66,11 @@ final class ManagerServer implements AutoCloseable {
                 Thread.ofVirtual().name("grpc-call-", 0).factory());
         var access = new AccessInterceptor(tls.identity().clusterId(), states::current);
         this.watch = new AccessWatch(access, states);
+        var handshakes = HandshakeQueue.exempting(peer -> isManager(states.current(), peer));
         var builder = NettyServerBuilder.forAddress(listen)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
-                .executor(calls)
+                .executor(handshakes.beside(calls))
                 .sslContext(tls.server())
                 .intercept(unary)
                 .intercept(access)
@@ -79,7 +83,7 @@ final class ManagerServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        new AnonymousLimits().guard(builder);
+        new AnonymousLimits().guard(builder, handshakes);
         services.forEach(builder::addService);
         this.server = builder.build();
     }
@@ -114,6 +118,13 @@ final class ManagerServer implements AutoCloseable {
         }
         calls.shutdownNow();
         watch.close();
+    }
+
+    /** Other managers pass users' requests on, which must not wait until all nodes are back. */
+    private static boolean isManager(ClusterState state, SocketAddress peer) {
+        return peer instanceof InetSocketAddress from
+                && state.managers().values().stream()
+                        .anyMatch(node -> node.getManagerStatus().getAddress().startsWith(from.getHostString() + ":"));
     }
 
     private static String text(InetSocketAddress address) {
