@@ -212,8 +212,8 @@ final class StopOrder {
 
     /** A task that does not serve any more need not wait. Under the lock. */
     private void freeStopped(ClusterStates.Update update) {
-        for (var key : update.touched().keys()) {
-            var stop = key.kind() == Kind.KIND_TASK ? stops.get(key.id()) : null;
+        for (var id : update.touched().ids(Kind.KIND_TASK)) {
+            var stop = stops.get(id);
             if (stop != null && !serves(update.after(), stop.taskId)) {
                 free.add(stop);
             }
@@ -221,9 +221,8 @@ final class StopOrder {
     }
 
     private static List<Task> stopping(ClusterStates.Update update) {
-        return update.touched().keys().stream()
-                .filter(key -> key.kind() == Kind.KIND_TASK)
-                .flatMap(key -> update.after().task(key.id()).stream())
+        return update.touched().ids(Kind.KIND_TASK).stream()
+                .flatMap(id -> update.after().task(id).stream())
                 .filter(TaskStates::stopRequested)
                 .filter(StopOrder::serves)
                 .filter(task -> update.before()
