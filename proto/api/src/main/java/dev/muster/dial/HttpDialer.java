@@ -45,7 +45,6 @@ public final class HttpDialer implements AutoCloseable {
     private static final int MAX_ROUTES = 16;
 
     private final SSLContext tls;
-    private final List<String> ciphers;
     private final Duration connectLimit;
     private final ProxySelector proxies;
     private final HttpClient byName;
@@ -56,25 +55,16 @@ public final class HttpDialer implements AutoCloseable {
     /** The address at which a server last answered, and a client that verifies the server's name there. */
     private record Route(InetAddress address, HttpClient client) {}
 
-    /** @param ciphers the cipher suites to offer, in order */
-    public HttpDialer(SSLContext tls, List<String> ciphers, Duration connectLimit, ProxySelector proxies) {
+    public HttpDialer(SSLContext tls, Duration connectLimit, ProxySelector proxies) {
         this.tls = tls;
-        this.ciphers = List.copyOf(ciphers);
         this.connectLimit = connectLimit;
         this.proxies = proxies;
-        this.byName = client(tls, parameters(), proxies);
+        this.byName = client(tls, tls.getDefaultSSLParameters(), proxies);
     }
 
     /** A client that trusts the host's certificate authorities, and has no certificate of its own. */
     public static HttpDialer withHostAuthorities(Duration connectLimit, ProxySelector proxies) throws IOException {
-        var tls = HostAuthorities.context();
-        return new HttpDialer(tls, List.of(tls.getDefaultSSLParameters().getCipherSuites()), connectLimit, proxies);
-    }
-
-    private SSLParameters parameters() {
-        var parameters = tls.getDefaultSSLParameters();
-        parameters.setCipherSuites(ciphers.toArray(String[]::new));
-        return parameters;
+        return new HttpDialer(HostAuthorities.context(), connectLimit, proxies);
     }
 
     private HttpClient client(SSLContext context, SSLParameters parameters, ProxySelector proxy) {
@@ -195,7 +185,7 @@ public final class HttpDialer implements AutoCloseable {
     }
 
     private HttpClient clientFor(String name) {
-        var parameters = parameters();
+        var parameters = tls.getDefaultSSLParameters();
         // TLS can announce only names that are valid in DNS.
         if (name.matches("[A-Za-z0-9]+([.-]+[A-Za-z0-9]+)*")) {
             parameters.setServerNames(List.of(new SNIHostName(name)));

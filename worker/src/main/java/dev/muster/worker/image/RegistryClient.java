@@ -92,10 +92,9 @@ public final class RegistryClient implements AutoCloseable {
         }
         // HTTP/1.1 gives each blob its own connection, so a stalled blob does not stall the others.
         var tls = RegistryTls.context(connecting.tls());
-        var ciphers = List.of(tls.getDefaultSSLParameters().getCipherSuites());
         // Without the variables, the JVM's own settings count.
         ProxySelector selector = proxies.isPresent() ? proxies.get() : ProxySelector.getDefault();
-        HttpDialer client = new HttpDialer(tls, ciphers, connecting.timeout(), selector);
+        HttpDialer client = new HttpDialer(tls, connecting.timeout(), selector);
         clients.put(connecting, client);
         if (clients.size() > CLIENT_LIMIT) {
             clients.pollFirstEntry().getValue().close();

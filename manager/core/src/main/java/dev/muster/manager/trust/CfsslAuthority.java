@@ -123,8 +123,7 @@ public final class CfsslAuthority implements ExternalAuthority {
     private <T> HttpResponse<T> send(
             ExternalCa authority, X509Certificate root, HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         var tls = tls(root);
-        var ciphers = List.of(tls.getDefaultSSLParameters().getCipherSuites());
-        try (var dialer = new HttpDialer(tls, ciphers, TIMEOUT, ProxySelector.getDefault())) {
+        try (var dialer = new HttpDialer(tls, TIMEOUT, ProxySelector.getDefault())) {
             return dialer.send(URI.create(authority.getUrl()), request.timeout(TIMEOUT), body);
         } catch (IOException e) {
             throw TrustFailure.temporary(
