@@ -150,8 +150,10 @@ class DockerClientIT {
     @Test
     @Order(6)
     void aNodeIsDrainedAndTheEventsTell() {
-        try (Background events =
-                cluster.typeInBackground(1, "docker events --filter type=node --format '{{json .Actor.Attributes}}'")) {
+        // The client may connect after the update.
+        String since = type("date +%s.%N").ok();
+        try (Background events = cluster.typeInBackground(
+                1, "docker events --since " + since + " --filter type=node --format '{{json .Actor.Attributes}}'")) {
             type("docker node update --label-add zone=a --availability drain node-4")
                     .ok();
 

@@ -241,8 +241,9 @@ class DockerCommandsIT {
         assertThat(type("docker version --format '{{.Server.APIVersion}}'")).startsWith("1.");
         assertThat(type("docker inspect --type node --format '{{.Description.Hostname}}' node-4"))
                 .isEqualTo("node-4");
-        assertThat(type("docker events --since 1h --until 0s --filter type=secret --filter secret=row --format"
-                        + " '{{.Action}}'"))
+        // The client would round a duration down to a whole second, which may be before the removal.
+        assertThat(type("docker events --since 1h --until $(date +%s.%N) --filter type=secret --filter secret=row"
+                        + " --format '{{.Action}}'"))
                 .isEqualTo("create\nremove");
     }
 }
