@@ -292,6 +292,9 @@ final class Dispatcher implements AutoCloseable {
         var changes = TableChanges.of(update);
         var next = tables().after(update, changes);
         var concerned = new TreeSet<>(changes.concerned(update.after()));
+        // A node that has just registered is to build its tables for the newest state, from which later states inherit
+        // them.
+        concerned.addAll(update.touched().ids(Kind.KIND_NODE));
         List<AssignmentFeed> feeds;
         synchronized (this) {
             tables = next;

@@ -325,6 +325,18 @@ class DispatcherTest {
                         e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND));
     }
 
+    /** Otherwise nodes that come back would each build the large tables anew, for a state that is over. */
+    @Test
+    void theFeedOfAChangedNodeMovesToTheNewestStateAtOnce() {
+        var agent = fixture.agent("node3");
+        fixture.pass(Duration.ofSeconds(1));
+
+        cluster.node("node3", node -> node.getStatusBuilder().setMessage("is back"));
+        dispatcher.passUpdates();
+
+        assertThat(agent.feed.confirmed(cluster.state().version())).isTrue();
+    }
+
     @Test
     void aNodeThatRegistersAllTheTimeIsSlowedDown() {
         for (int i = 0; i < 3; i++) {
