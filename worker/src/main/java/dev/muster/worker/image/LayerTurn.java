@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LayerTurn {
 
-    /** About the speed of unpacking: a layer is delayed no longer than it would wait for the layer below anyway. */
+    /** About the speed of unpacking. So a download waits at most as long as the layer below takes to unpack. */
     private static final long HEAD_START_BYTES_PER_MILLI = 50_000;
 
     private final @Nullable LayerTurn below;
