@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class AssignmentApplier implements AutoCloseable {
     private static final Logger LOG = System.getLogger(AssignmentApplier.class.getName());
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+    private static final Duration CLOSING_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_PROBLEMS = 20;
     private static final int MAX_PROBLEM_LENGTH = 500;
 
@@ -58,6 +59,7 @@ final class AssignmentApplier implements AutoCloseable {
     private final LastFailure lastFailure =
             new LastFailure(NodeProblem.newBuilder().setAllTasks(true).setMessage("assignments are not in force yet"));
     private final StateLock lock = new StateLock();
+    private final Thread thread = Thread.ofVirtual().name("assignments").unstarted(this::run);
 
     // Guarded by the lock.
     @Nullable
@@ -103,7 +105,7 @@ final class AssignmentApplier implements AutoCloseable {
             target = new Target(remembered, Generation.getDefaultInstance(), generation -> {}, false);
         }
         pass();
-        Thread.ofVirtual().name("assignments").start(this::run);
+        thread.start();
     }
 
     void settings(Optional<NetworkSettings> settings, Driver logDriver) {
@@ -322,9 +324,17 @@ final class AssignmentApplier implements AutoCloseable {
         return line.length() <= MAX_PROBLEM_LENGTH ? line : line.substring(0, MAX_PROBLEM_LENGTH) + "…";
     }
 
+    /** Waits for the pass that is under way, because the caller may go on to remove the same tasks and the journal. */
     @Override
     public void close() {
         lock.update(() -> closed = true);
         controllers.logins().awaitManagers();
+        try {
+            if (thread.isAlive() && !thread.join(CLOSING_TIMEOUT)) {
+                LOG.log(Level.WARNING, "still applying assignments while closing");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
