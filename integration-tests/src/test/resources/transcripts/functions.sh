@@ -67,3 +67,6 @@ answers() {
         curl -sm 3 "http://$address:$1/hostname" || { [ $? = 7 ] && echo refused; }
     done | xargs
 }
+
+# ipv6_in FILE: the IPv6 address among its lines, without the length of the prefix.
+ipv6_in() { grep : "$1" | cut -d/ -f1; }
