@@ -126,7 +126,7 @@ public final class ManagerNode implements AutoCloseable {
         var work = new LeaderWork(config, tls, context, members, dataKeys, dispatcher, logs, tasks, firstTerm);
         this.terms = new LeaderTerms(states, sources.clock(), sources.random().split(), work::begin);
         this.metrics = new ManagerMetrics(raft, states, terms, tasks, new ServiceMetrics(), dispatcher::sessions);
-        var peers = new PeerLinks(tls, context.loops());
+        var peers = new PeerLinks(tls);
         var link = new LeaderLink(peers, otherLeader);
         this.usage = new ClusterUsage(usages, new UsageLink(link), sources.clock(), sources.nanoTime());
         this.usageCopier = new UsageCopier(usages, new UsageLink(link));

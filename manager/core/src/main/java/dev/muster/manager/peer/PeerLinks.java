@@ -5,6 +5,8 @@ import dev.muster.pki.TlsContexts;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,21 +19,22 @@ import java.util.concurrent.TimeUnit;
  */
 public final class PeerLinks implements AutoCloseable {
     private final TlsContexts tls;
-    private final EventLoopGroup loops;
+
+    /** Apart from the loop that serves the nodes: a leader's reads must not wait behind its messages to all of them. */
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+
     private final Map<String, ManagedChannel> links = new HashMap<>();
     private boolean closed;
 
-    /** @param loops an epoll group; outlives this */
-    public PeerLinks(TlsContexts tls, EventLoopGroup loops) {
+    public PeerLinks(TlsContexts tls) {
         this.tls = tls;
-        this.loops = loops;
     }
 
     /** A channel to the manager at HOST:PORT; empty when this is closed. */
     synchronized Optional<ManagedChannel> to(String address) {
         return closed
                 ? Optional.empty()
-                : Optional.of(links.computeIfAbsent(address, to -> ManagerChannel.open(to, tls.client(), loops)));
+                : Optional.of(links.computeIfAbsent(address, to -> ManagerChannel.open(to, tls.client(), loop)));
     }
 
     /**
@@ -70,5 +73,6 @@ public final class PeerLinks implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         links.clear();
+        var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 }

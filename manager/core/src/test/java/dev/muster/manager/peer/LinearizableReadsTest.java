@@ -15,8 +15,6 @@ import dev.muster.pki.PeerIdentity;
 import dev.muster.pki.TlsContexts;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,8 +44,7 @@ class LinearizableReadsTest {
             .build();
 
     private final TlsContexts tls = tls();
-    private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-    private final PeerLinks links = new PeerLinks(tls, loops);
+    private final PeerLinks links = new PeerLinks(tls);
     private final Map<String, Member> members = new TreeMap<>();
 
     private record Member(ScriptedReadLog log, ClusterStates states, LinearizableReads reads, Server server) {}
@@ -81,7 +78,6 @@ class LinearizableReadsTest {
         for (var member : members.values()) {
             member.server().shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
         }
-        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 
     private Member member(String name) {

@@ -10,8 +10,6 @@ import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,8 +32,7 @@ class PeerLinksTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private final CertificateAuthority authority = CertificateAuthority.create(new SecureRandom(), NOW);
-    private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-    private final PeerLinks links = new PeerLinks(tls("m1"), loops);
+    private final PeerLinks links = new PeerLinks(tls("m1"));
 
     private TlsContexts tls(String node) {
         var identity =
@@ -46,7 +43,6 @@ class PeerLinksTest {
     @AfterEach
     void close() {
         links.close();
-        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 
     /** Counts what comes and goes. */
