@@ -33,10 +33,13 @@ final class NodePresence {
     private static final int GRACE_FACTOR = 2;
 
     /**
-     * A new leader calls no node down until none has come back for this many periods. Thousands of nodes take longer
-     * than the grace to get through their handshakes, and those that wait are not to blame.
+     * No node is called down until none of those that are awaited has come back for this many periods. Hundreds of nodes
+     * take longer than their time to live to get through their handshakes, and those that wait are not to blame.
      */
     private static final int PERIODS_AFTER_RETURN = 2;
+
+    /** If so many nodes are without a connection, a leader that answered too late is the likely cause. */
+    static final int CROWD = 20;
 
     /** The delay before a failed write is retried: an outcome may be unknown, or the log may be full. */
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -54,8 +57,11 @@ final class NodePresence {
     private final Heartbeats heartbeats;
     private final AgentConnections connections;
 
-    /** The nodes of the last leadership that have neither registered nor been called down. */
+    /** The awaited nodes: those of the last leadership or of a crowd, until they register or are called down. */
     private final Set<String> returning = ConcurrentHashMap.newKeySet();
+
+    /** All that have been in the present crowd. Each is awaited once, so an unsteady node hides no dead one for ever. */
+    private final Set<String> crowd = ConcurrentHashMap.newKeySet();
 
     /** Begins a leadership with the nodes in the state, none of which has been heard from. */
     NodePresence(ClusterState state, NodeReports reports, LongSupplier nanoTime) {
@@ -121,12 +127,26 @@ final class NodePresence {
      */
     void pass(Consumer<String> silent) {
         markDown(silent);
+        var missed = connections.missed();
+        awaitCrowd(missed);
         reports.move(
-                connections.missed(),
+                missed,
                 NodeState.NODE_DISCONNECTED,
                 ABSENT_MESSAGE,
                 node -> node.getStatus().getState() == NodeState.NODE_READY && connections.over(node.getId()));
         heartbeats.beginSleep();
+    }
+
+    private void awaitCrowd(List<String> missed) {
+        if (missed.size() < CROWD) {
+            crowd.clear();
+            return;
+        }
+        for (var nodeId : missed) {
+            if (crowd.add(nodeId)) {
+                returning.add(nodeId);
+            }
+        }
     }
 
     private void markDown(Consumer<String> silent) {
