@@ -180,6 +180,22 @@ class RestartScenarioTest {
     }
 
     @Test
+    void replacesMoreLostTasksThanOnePassTakes() {
+        var large = new Simulation(1);
+        large.nodes(1100);
+        large.create(Specs.replicated("web", 1100));
+        large.run(Duration.ofSeconds(5));
+        var spared = large.state().nodes().firstKey();
+        large.state().nodes().keySet().stream()
+                .filter(id -> !id.equals(spared))
+                .forEach(id -> large.nodeState(id, NodeState.NODE_DOWN));
+
+        large.run(Duration.ofSeconds(5));
+
+        assertThat(large.state().tasksByNode(spared).size()).isEqualTo(1100);
+    }
+
+    @Test
     void keepsAsMuchHistoryAsTheClusterSays() {
         cluster.agents().image("crash", new ToyAgents.Behaviour.Ends(Duration.ofSeconds(1), TaskState.TASK_FAILED));
         cluster.create(restarting(RestartPolicy.Condition.ANY, Duration.ofSeconds(5), 0));

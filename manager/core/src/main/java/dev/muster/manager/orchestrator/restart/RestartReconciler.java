@@ -49,7 +49,7 @@ public final class RestartReconciler implements ControlLoop {
             TaskState.TASK_REJECTED,
             TaskState.TASK_ORPHANED);
 
-    /** Keeps one pass, and what it proposes in one step, small; the accepted changes trigger the next pass. */
+    /** Keeps one pass, and what it proposes in one step, small. */
     private static final int MAX_RESTARTS = 1000;
 
     @Override
@@ -64,7 +64,8 @@ public final class RestartReconciler implements ControlLoop {
         Optional<Instant> nextWakeup = Optional.empty();
         for (var task : candidates(state, touched, replacements)) {
             if (changeSets.size() == MAX_RESTARTS) {
-                break;
+                // A lost node none of whose tasks had its turn is not touched again.
+                return new Decision(changeSets, Optional.of(now));
             }
             var service = state.service(task.getServiceId());
             if (service.isEmpty() || service.get().getPendingDelete() || !isOurs(state, service.get(), task)) {
