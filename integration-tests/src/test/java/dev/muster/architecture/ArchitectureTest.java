@@ -303,6 +303,8 @@ class ArchitectureTest {
                         "dev.muster.worker.runtime.seccomp..")
                 .and()
                 .doNotHaveFullyQualifiedName("dev.muster.worker.runtime.containerd.NamedPipe")
+                .and()
+                .doNotHaveFullyQualifiedName("dev.muster.node.host.ThreadPriority")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("java.lang.foreign..")

@@ -9,8 +9,8 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 /**
  * Adds carrier threads while virtual threads get none. A virtual thread keeps its carrier while it waits for a class to
  * be loaded or initialized (see JEP 491). If all carriers wait so, and the lock that they need goes to a
- * virtual thread without a carrier, the whole process is deadlocked. There are as many carriers as processors, so two
- * such threads are enough on a small host. No fixed number is safe, because all tasks of a node may load the same class.
+ * virtual thread without a carrier, the whole process is deadlocked. No fixed number of carriers is safe, because
+ * all tasks of a node may load the same class.
  */
 public final class CarrierWatch implements AutoCloseable {
     /** More than the virtual threads of a node with a thousand tasks. */

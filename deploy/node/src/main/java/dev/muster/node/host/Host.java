@@ -58,6 +58,8 @@ public final class Host implements AutoCloseable {
         this.images = new RegistryDigests(
                 new RegistryClient(new RegistryHosts(options.registries.settings()), sources.nanoTime()),
                 worker.userImages());
+        // All heartbeats pass this thread. With an equal share among a busy leader's threads, it falls seconds behind.
+        loops.execute(ThreadPriority::raise);
     }
 
     /**
