@@ -157,7 +157,7 @@ class HttpDialerTest {
     private List<String> get(String hosts, String... urls) throws IOException {
         var arguments = new ArrayList<>(Files.readAllLines(Path.of("../../deploy/bin/musterd")).stream()
                 .map(String::strip)
-                .filter(line -> line.startsWith("-Dj"))
+                .filter(line -> line.startsWith("-Djdk.http"))
                 .toList());
         arguments.add("-Djdk.net.hosts.file=" + Files.writeString(directory.resolve("hosts"), hosts));
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path"), Client.class.getName()));
