@@ -8,8 +8,6 @@ import dev.muster.api.CreateConfigRequest;
 import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.CreateSecretRequest;
 import dev.muster.api.CreateServiceRequest;
-import dev.muster.api.Filter;
-import dev.muster.api.Network;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.UpdateServiceRequest;
@@ -107,18 +105,6 @@ class FormCommandTest {
     @TempDir
     Path dir;
 
-    private static final class NoNetworks implements ControlRoutes.LocalNetworks {
-        @Override
-        public List<Network> list(List<Filter> filters) {
-            return List.of();
-        }
-
-        @Override
-        public Optional<Network> find(String reference) {
-            return Optional.empty();
-        }
-    }
-
     @BeforeEach
     void start() throws TextFormat.ParseException {
         Stream.of(TEXTS.split("; |\n", -1))
@@ -133,7 +119,7 @@ class FormCommandTest {
         control.networks()
                 .create(TextFormat.parse(
                         "spec { annotations { name: 'ingress' } ingress: true }", CreateNetworkRequest.class));
-        new ControlRoutes(() -> control, new NoNetworks(), _ -> Optional.empty()).addTo(router);
+        new ControlRoutes(() -> control, (_, _) -> Optional.empty(), _ -> Optional.empty()).addTo(router);
         server.listen(dir.resolve("s"));
     }
 

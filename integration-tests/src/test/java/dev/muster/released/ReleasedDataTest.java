@@ -3,6 +3,7 @@ package dev.muster.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.ClusterSpec;
+import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
@@ -18,7 +19,7 @@ import dev.muster.pki.NodeIdentity;
 import dev.muster.pki.TlsContexts;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.journal.Journal;
-import dev.muster.worker.journal.StandaloneRecords;
+import dev.muster.worker.journal.Records;
 import dev.muster.worker.log.Deliveries;
 import dev.muster.worker.log.LogQuery;
 import dev.muster.worker.log.LogSpool;
@@ -199,7 +200,9 @@ class ReleasedDataTest {
 
     /** Only the second version has stand-alone containers. */
     private void assertContainersVolumesAndLogs(Path node) throws InterruptedException {
-        var containers = new StandaloneRecords(node.resolve("containers")).all();
+        var containers = new Records<>(
+                        node.resolve("containers"), StandaloneContainer.parser(), StandaloneContainer::getKey)
+                .all();
         assertThat(containers).singleElement().asString().contains("alone", "always", "own:/d", "10.77.0.9/24");
 
         var volumes = LocalVolumes.open(node.resolve("volumes"), THEN, new HostEvents());

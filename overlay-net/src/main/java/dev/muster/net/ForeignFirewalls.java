@@ -26,12 +26,14 @@ final class ForeignFirewalls implements AutoCloseable {
     private final RulesetGeneration rules;
     private volatile List<PreflightFinding> known;
     private List<Integer> tunnelPorts = List.of();
+    private List<String> links;
     private volatile List<String> opened = List.of();
 
     private ForeignFirewalls(OverlayConfig config, NetworkNamespace host, RulesetGeneration rules) {
         this.config = config;
         this.host = host;
         this.rules = rules;
+        this.links = links(config, List.of());
         this.known = dropping(config, host);
     }
 
@@ -40,21 +42,27 @@ final class ForeignFirewalls implements AutoCloseable {
         return new ForeignFirewalls(config, host, host.call(RulesetGeneration::open));
     }
 
-    /** Opens or logs the firewalls that have appeared or changed since the last check. */
-    void check(List<Integer> udpPorts) {
-        if (!rules.changed() && udpPorts.equals(tunnelPorts)) {
+    /**
+     * Opens or logs the firewalls that have appeared or changed since the last check.
+     *
+     * @param bridges the names of the bridge networks' links
+     */
+    void check(List<Integer> udpPorts, List<String> bridges) {
+        var all = links(config, bridges);
+        if (!rules.changed() && udpPorts.equals(tunnelPorts) && all.equals(links)) {
             return;
         }
         rules.markSeen();
         tunnelPorts = udpPorts;
+        links = all;
         var findings = new ArrayList<PreflightFinding>();
         var open = new ArrayList<String>();
         for (var chain : host.call(ForeignChain::list)) {
             boolean opens = chain.drops() && mayOpen(config);
             if (accept(config, host, chain, opens ? matches(chain) : List.of()) && opens) {
                 open.add(chain.name());
-            } else if (blocks(config, chain)) {
-                findings.add(finding(config, chain));
+            } else if (blocks(links, chain)) {
+                findings.add(finding(config, links, chain));
             }
         }
         findings.stream()
@@ -84,7 +92,7 @@ final class ForeignFirewalls implements AutoCloseable {
     private List<String> matches(ForeignChain chain) {
         var ingress = "\"" + config.prefix() + "-ingress\"";
         if (chain.forwards()) {
-            return forwarded(config);
+            return forwarded(links);
         }
         return chain.name().startsWith("ip6 ") || config.underlayAddress().equals(OverlayConfig.ALONE)
                 ? List.of()
@@ -94,16 +102,21 @@ final class ForeignFirewalls implements AutoCloseable {
                         .toList();
     }
 
-    private static List<String> forwarded(OverlayConfig config) {
-        return Stream.of("-egress", "-ingress")
-                .map(link -> "\"" + config.prefix() + link + "\"")
+    private static List<String> links(OverlayConfig config, List<String> bridges) {
+        return Stream.concat(Stream.of(config.prefix() + "-egress", config.prefix() + "-ingress"), bridges.stream())
+                .toList();
+    }
+
+    private static List<String> forwarded(List<String> links) {
+        return links.stream()
+                .map(link -> "\"" + link + "\"")
                 .flatMap(link -> Stream.of("iifname " + link, "oifname " + link))
                 .toList();
     }
 
     /** A chain that drops forwarded packets does no harm once the operator has added the rules for our links. */
-    private static boolean blocks(OverlayConfig config, ForeignChain chain) {
-        return chain.drops() && !(chain.forwards() && forwarded(config).stream().allMatch(chain::acceptsUnmarked));
+    private static boolean blocks(List<String> links, ForeignChain chain) {
+        return chain.drops() && !(chain.forwards() && forwarded(links).stream().allMatch(chain::acceptsUnmarked));
     }
 
     private static boolean accept(
@@ -130,14 +143,15 @@ final class ForeignFirewalls implements AutoCloseable {
         if (Nftables.unavailable().isPresent() || mayOpen(config)) {
             return List.of();
         }
+        var links = links(config, List.of());
         return host.call(ForeignChain::list).stream()
-                .filter(chain -> blocks(config, chain))
-                .map(chain -> finding(config, chain))
+                .filter(chain -> blocks(links, chain))
+                .map(chain -> finding(config, links, chain))
                 .toList();
     }
 
-    private static PreflightFinding finding(OverlayConfig config, ForeignChain chain) {
-        var remedy = chain.isFirewalld() ? firewalldRemedy(config) : manualRemedy(config, chain);
+    private static PreflightFinding finding(OverlayConfig config, List<String> links, ForeignChain chain) {
+        var remedy = chain.isFirewalld() ? firewalldRemedy(config, links) : manualRemedy(config, links, chain);
         return new PreflightFinding(
                 WARNING,
                 "firewall",
@@ -148,24 +162,25 @@ final class ForeignFirewalls implements AutoCloseable {
     }
 
     /** One rule for each link: iptables reads a rule with a set of links as "accept everything", and saves it so. */
-    private static String manualRemedy(OverlayConfig config, ForeignChain chain) {
+    private static String manualRemedy(OverlayConfig config, List<String> links, ForeignChain chain) {
         return chain.forwards()
-                ? "Let it accept the packets of Muster's links: for link in " + config.prefix() + "-egress "
-                        + config.prefix() + "-ingress; do for way in iifname oifname; do nft insert rule "
-                        + chain.name() + " $way $link accept; done; done."
+                ? "Let it accept the packets of Muster's links: for link in "
+                        + String.join(" ", links).replace("*", "\\*")
+                        + "; do for way in iifname oifname; do nft insert rule " + chain.name()
+                        + " $way $link accept; done; done."
                 : "Let it accept UDP port " + config.vxlanPort() + " from the other hosts, and "
                         + Tunnels.ports(config.vxlanPort()) + " for encrypted networks.";
     }
 
     /** From version 2.2 on, firewalld lets no other program change its chains. */
-    private static String firewalldRemedy(OverlayConfig config) {
+    private static String firewalldRemedy(OverlayConfig config, List<String> links) {
         var ports = Stream.concat(Stream.of(config.vxlanPort()), Tunnels.ports(config.vxlanPort()).stream())
                 .map(port -> " --add-port=" + port + "/udp")
                 .collect(Collectors.joining());
         return """
             Let firewalld accept Muster's links and tunnels: firewall-cmd --permanent --zone=trusted \
-            --add-interface=%1$s-egress --add-interface=%1$s-ingress; firewall-cmd --permanent%2$s; \
-            firewall-cmd --reload.""".formatted(config.prefix(), ports);
+            --add-interface=%1$s; firewall-cmd --permanent%2$s; \
+            firewall-cmd --reload.""".formatted(String.join(" --add-interface=", links).replace('*', '+'), ports);
     }
 
     @Override

@@ -6,11 +6,11 @@ import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.net.lb.HostTable;
 import dev.muster.net.lb.WrittenTable;
+import dev.muster.net.link.BridgeLinks;
 import dev.muster.net.link.HostLinks;
 import dev.muster.net.link.NetworkNamespace;
-import dev.muster.net.link.PeerEnd;
 import dev.muster.net.plan.Balance;
-import dev.muster.net.plan.EgressPool;
+import dev.muster.net.plan.BridgeNetwork;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.PublishedPort;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The overlay's parts in the host's own namespace: the egress bridge, the link into the ingress network, and the table
+ * The overlay's parts in the host's own namespace: the egress bridge, the bridge networks, the link into the ingress network, and the table
  * of published ports. The overlay calls this class under its lock.
  */
 final class HostSide implements AutoCloseable {
@@ -45,7 +45,8 @@ final class HostSide implements AutoCloseable {
     private final NetworkNamespace host;
     private final HostLinks links;
     private final WrittenTable<HostTable.State> table;
-    private final InterfaceAddress egress;
+    private final EgressBridge egress;
+    private final BridgeNetworks bridges;
     private final Ipv4 underlay;
     private final int tunnelPort;
     private final TunnelTracking tracking;
@@ -61,9 +62,7 @@ final class HostSide implements AutoCloseable {
     private final Map<PublishedPort, String> hostPortAddresses = new HashMap<>();
     private Map<PublishedPort, String> meshAddresses = Map.of();
 
-    private final Leftovers leftovers = new Leftovers();
     private Balance<PublishedPort> mesh = Balance.empty();
-    private Optional<Ipv4> lastEgress = Optional.empty();
     /** The ingress network that the host is a member of. */
     private @Nullable LocalNetwork ingress;
 
@@ -71,6 +70,7 @@ final class HostSide implements AutoCloseable {
     private Set<Integer> daemonPorts = Set.of();
     private boolean encrypts;
     private Set<HostTable.Target> closed = Set.of();
+    private Set<HostTable.Link> linked = Set.of();
 
     /**
      * Until this is true, the table of the previous daemon stays in force, because this daemon does not know the
@@ -79,21 +79,22 @@ final class HostSide implements AutoCloseable {
     private boolean programmed;
 
     private volatile Optional<NodeProblem> unserved = Optional.empty();
-    private Set<Ipv4> lost = new TreeSet<>();
 
     private HostSide(OverlayConfig config, NetworkNamespace host, HostLinks links, int mtu) {
         this.host = host;
         this.links = links;
+        this.egress = new EgressBridge(
+                links, InterfaceAddress.parse(config.egressSubnet()).subnet(), mtu);
         this.table = HostTable.open(host, tableName(config.prefix()));
-        this.egress =
-                EgressPool.gateway(InterfaceAddress.parse(config.egressSubnet()).subnet());
         this.underlay = Ipv4.parse(config.underlayAddress());
         this.tunnelPort = config.vxlanPort();
         this.tracking = new TunnelTracking(host);
         this.mtu = mtu;
         this.firewalls = ForeignFirewalls.open(config, host);
         this.forwarding = new Forwarding(config, host, links).start();
-        this.ipv6 = new Ipv6Ports(config, host, links, forwarding);
+        this.ipv6 = new Ipv6Ports(config, host, links, forwarding, egress::members);
+        this.bridges = new BridgeNetworks(
+                config, new BridgeLinks(host, links.socket(), config.prefix(), mtu), forwarding, ipv6::active);
         this.flows = new PortFlows(host, links, false);
         this.hairpins = new Hairpins(config, host, links);
     }
@@ -105,15 +106,12 @@ final class HostSide implements AutoCloseable {
     /** @throws OverlayException if the underlay's address or the egress subnet cannot be used here */
     static HostSide open(OverlayConfig config, NetworkNamespace host) {
         var links = HostLinks.open(host, config.prefix());
-        var subnet = InterfaceAddress.parse(config.egressSubnet()).subnet();
-        var gateway = EgressPool.gateway(subnet);
         int mtu = links.mtuOf(Ipv4.parse(config.underlayAddress()))
                 .map(found -> config.underlayAddress().equals(OverlayConfig.ALONE) ? ETHERNET_MTU : found)
                 .orElseThrow(() -> OverlayException.fatal("no link of this host has the data path address "
                         + config.underlayAddress() + ": choose an address of this host"));
         EgressSubnet.check(config, links).ifPresent(PreflightFinding::throwIfFatal);
         OffloadWarning.log(config, links);
-        links.ensureEgress(gateway, mtu);
         return new HostSide(config, host, links, mtu);
     }
 
@@ -122,10 +120,13 @@ final class HostSide implements AutoCloseable {
         try (var links = HostLinks.open(host, config.prefix());
                 var forwarding = new Forwarding(config, host, links);
                 var table = HostTable.open(host, tableName(config.prefix()));
-                var hairpins = new Hairpins(config, host, links)) {
+                var hairpins = new Hairpins(config, host, links);
+                var bridges = new BridgeNetworks(
+                        config, new BridgeLinks(host, links.socket(), config.prefix(), 0), forwarding, () -> false)) {
+            bridges.remove();
             table.remove();
             hairpins.remove();
-            new Ipv6Ports(config, host, links, forwarding).remove();
+            new Ipv6Ports(config, host, links, forwarding, Map::of).remove();
             forwarding.remove();
             links.removeAll();
             ForeignFirewalls.remove(config, host);
@@ -162,43 +163,30 @@ final class HostSide implements AutoCloseable {
         return mtu;
     }
 
-    Ipv4 gateway() {
-        return egress.address();
+    EgressBridge egress() {
+        return egress;
     }
 
-    InterfaceAddress egressAddress(Ipv4 address) {
-        return new InterfaceAddress(address, egress.prefixLength());
+    BridgeNetworks bridges() {
+        return bridges;
     }
 
-    /** @throws OverlayException if all addresses are taken */
-    Ipv4 chooseEgress(Set<Ipv4> used) {
-        var chosen = EgressPool.next(egress.subnet(), used, lastEgress)
-                .orElseThrow(() -> OverlayException.temporary("all " + used.size() + " addresses of the egress subnet "
-                        + egress + " are taken: remove containers, or choose a larger subnet"));
-        lastEgress = Optional.of(chosen);
-        return chosen;
+    /** See {@link BridgeNetworks#define}. */
+    void define(List<BridgeNetwork> networks) {
+        bridges.define(networks);
+        if (programmed) {
+            checkFirewalls();
+            apply();
+        }
     }
 
-    void plug(Ipv4 address, PeerEnd container) {
-        links.plugEgress(address, mtu, container);
-        lost.remove(address);
+    private void checkFirewalls() {
+        firewalls.check(tunnelPorts(), bridges.linkNames());
     }
 
-    /** The port disappears with the sandbox's namespace, or else the sweep removes it. */
-    void unplug(Ipv4 address) {
-        leftovers.expect();
-        links.withdrawEgress(address);
-    }
-
-    /**
-     * Repairs the host's links and rules.
-     *
-     * @param held egress addresses of the sandboxes that are present
-     * @return whether anything was wrong
-     */
-    boolean repair(Set<Ipv4> held) {
-        boolean any = links.ensureEgress(egress, mtu);
-        lost = links.repairEgress(held);
+    /** Repairs the host's links and rules. Returns whether anything was wrong. */
+    boolean repair() {
+        boolean any = egress.repair();
         if (ingress != null) {
             any |= links.joinIngress(ingress.bridge());
         }
@@ -210,24 +198,9 @@ final class HostSide implements AutoCloseable {
             apply();
         }
         if (programmed) {
-            firewalls.check(tunnelPorts());
+            checkFirewalls();
         }
         return any;
-    }
-
-    /** Whether a sandbox has lost its port on the egress bridge. */
-    boolean lost(Ipv4 address) {
-        return lost.contains(address);
-    }
-
-    /** @param held addresses of the sandboxes that are present */
-    void sweep(Set<Ipv4> held) {
-        if (!leftovers.any()) {
-            return;
-        }
-        var plugged = links.egressPorts();
-        plugged.removeAll(held);
-        leftovers.due(plugged).forEach(links::unplugEgress);
     }
 
     /**
@@ -255,7 +228,7 @@ final class HostSide implements AutoCloseable {
         peers = hosts;
         if (encrypts != anyEncrypted) {
             encrypts = anyEncrypted;
-            firewalls.check(tunnelPorts());
+            checkFirewalls();
         }
         programmed = true;
         balance();
@@ -297,6 +270,15 @@ final class HostSide implements AutoCloseable {
                 .map(one -> new HostTable.Target(Ipv4.parse(one.getAddress().getHostAddress()), one.getPort()))
                 .collect(Collectors.toSet());
         apply();
+        bridges.block(closed);
+    }
+
+    /** Opens these connections on the egress bridge, and no others. */
+    void link(Set<HostTable.Link> all) {
+        if (!all.equals(linked)) {
+            linked = all;
+            apply();
+        }
     }
 
     private void balance() {
@@ -328,16 +310,19 @@ final class HostSide implements AutoCloseable {
             }
             hostPorts.put(key, new HostTable.Target(address, port.getTargetPort()));
         }
-        hairpins.follow(gateway(), publishers());
+        hairpins.follow(egress.gateway().address(), publishers());
     }
 
     /** Repairs the way from containers to the host-mode ports of this host. */
     void repairHairpins() {
-        hairpins.repair(gateway(), publishers());
+        hairpins.repair(egress.gateway().address(), publishers());
     }
 
     private Set<Ipv4> publishers() {
-        return hostPorts.values().stream().map(HostTable.Target::address).collect(Collectors.toSet());
+        return hostPorts.values().stream()
+                .map(HostTable.Target::address)
+                .filter(egress.gateway()::contains)
+                .collect(Collectors.toSet());
     }
 
     void unpublish(Collection<PortConfig> ports) {
@@ -346,7 +331,7 @@ final class HostSide implements AutoCloseable {
             hostPorts.remove(key);
             hostPortAddresses.remove(key);
         }
-        hairpins.follow(gateway(), publishers());
+        hairpins.follow(egress.gateway().address(), publishers());
     }
 
     void apply() {
@@ -358,12 +343,14 @@ final class HostSide implements AutoCloseable {
         var addressed = new HashMap<>(hostPortAddresses);
         addressed.putAll(meshAddresses);
         var untracked = Optional.of(underlay).filter(_ -> !tracking.needed());
-        var frame = new HostTable.Frame(links.egressLink(), egress, links.ingressLink(), tunnelPort, untracked);
-        var state = new HostTable.State(frame, peers, mesh, open, addressed, closed);
+        var frame =
+                new HostTable.Frame(links.egressLink(), egress.gateway(), links.ingressLink(), tunnelPort, untracked);
+        var state = new HostTable.State(frame, peers, mesh, open, addressed, closed, linked);
         boolean rewritten = table.apply(state);
         var network = Optional.ofNullable(ingress);
         var wanted = new Ipv6Ports.Wanted(
                 state,
+                bridges.gateways(),
                 network.map(found -> found.tables().nodeAddress()),
                 network.map(LocalNetwork::tasks).orElse(Set.of()),
                 network.map(found -> ServicePlan.stopping(found.tables())).orElse(Set.of()));
@@ -389,6 +376,7 @@ final class HostSide implements AutoCloseable {
         ipv6.close();
         forwarding.close();
         hairpins.close();
+        bridges.close();
         table.close();
         links.close();
     }

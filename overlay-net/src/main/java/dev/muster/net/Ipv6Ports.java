@@ -10,15 +10,19 @@ import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Mac;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Published ports on the host's IPv6 addresses. No IPv6 setting is changed until the host has such an address and a
- * port is published. A failure here is logged and tried again; it never keeps a port from being served over IPv4. The
+ * Published ports on the host's IPv6 addresses, and the containers' way out over IPv6. No IPv6 setting is changed until
+ * the host has such an address, and a container or a published port. A failure here is logged and tried again; it never keeps a port from being served over IPv4. The
  * overlay calls this class under its lock, except {@link #active}.
  */
 final class Ipv6Ports implements AutoCloseable {
@@ -29,6 +33,7 @@ final class Ipv6Ports implements AutoCloseable {
     private final HostIpv6 hostIpv6;
     private final Forwarding forwarding;
     private final PortFlows flows;
+    private final Supplier<Map<Ipv4, Mac>> egressMembers;
     private @Nullable WrittenTable<HostTable.State> table;
     private @Nullable Wanted wanted;
     private volatile boolean active;
@@ -36,12 +41,24 @@ final class Ipv6Ports implements AutoCloseable {
     /**
      * The state that the host should serve.
      *
+     * @param bridges the host's addresses in bridge networks
      * @param tasks the tasks in the ingress network that may have connections
      * @param stopping those of them that are stopping in order
      */
-    record Wanted(HostTable.State state, Optional<InterfaceAddress> ingress, Set<Ipv4> tasks, Set<Ipv4> stopping) {}
+    record Wanted(
+            HostTable.State state,
+            List<InterfaceAddress> bridges,
+            Optional<InterfaceAddress> ingress,
+            Set<Ipv4> tasks,
+            Set<Ipv4> stopping) {}
 
-    Ipv6Ports(OverlayConfig config, NetworkNamespace host, HostLinks links, Forwarding forwarding) {
+    Ipv6Ports(
+            OverlayConfig config,
+            NetworkNamespace host,
+            HostLinks links,
+            Forwarding forwarding,
+            Supplier<Map<Ipv4, Mac>> egressMembers) {
+        this.egressMembers = egressMembers;
         this.forwarding = forwarding;
         this.config = config;
         this.links = links;
@@ -55,11 +72,17 @@ final class Ipv6Ports implements AutoCloseable {
     }
 
     void apply(Wanted next) {
-        boolean changed = !next.equals(wanted);
-        wanted = next;
+        if (!next.equals(wanted)) {
+            wanted = next;
+            follow();
+        }
+    }
+
+    /** Applies the state again, for the containers that the egress bridge has now. */
+    void follow() {
         try {
-            if (changed && active) {
-                enforce(next);
+            if (active && wanted != null) {
+                enforce(wanted);
             }
         } catch (KernelException | NftablesException | UncheckedIOException e) {
             LOG.log(System.Logger.Level.DEBUG, "ports over IPv6: the next check tries again", e);
@@ -88,18 +111,18 @@ final class Ipv6Ports implements AutoCloseable {
     private void enforce(Wanted now) {
         if (table == null
                 && now.state.mesh().entries().isEmpty()
-                && now.state.hostPorts().isEmpty()) {
+                && now.state.hostPorts().isEmpty()
+                && now.bridges.isEmpty()
+                && egressMembers.get().isEmpty()) {
             return;
         }
         table = table == null ? openTable() : table;
         // The table first: it keeps containers away from the host.
         flows.follow(now, table.apply(now.state));
         forwarding.enable(ForwardTable.Version.V6);
-        var local = now.state.hostPorts().values().stream()
-                .map(HostTable.Target::address)
-                .collect(Collectors.toSet());
-        hostIpv6.connect(links.egressLink(), now.state.frame().egress(), local);
-        now.ingress.ifPresent(own -> hostIpv6.connect(links.ingressLink(), own, now.tasks));
+        hostIpv6.connect(links.egressLink(), now.state.frame().egress(), egressMembers.get());
+        now.ingress.ifPresent(own -> hostIpv6.connect(
+                links.ingressLink(), own, now.tasks.stream().collect(Collectors.toMap(task -> task, Mac::new))));
     }
 
     /** Removes what an earlier daemon has made. Forwarding stays on: other programs may need it by now. */

@@ -4,6 +4,8 @@ import static dev.muster.net.KernelErrors.attempt;
 import static dev.muster.net.KernelErrors.tolerate;
 import static dev.muster.net.KernelErrors.translated;
 
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
@@ -12,6 +14,8 @@ import dev.muster.net.dns.HostResolvers;
 import dev.muster.net.link.KernelException;
 import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
+import dev.muster.net.plan.BridgeNetwork;
+import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.NetworkTables;
 import dev.muster.net.tunnel.Tunnels;
@@ -20,6 +24,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -151,7 +156,7 @@ public final class Overlay implements AutoCloseable {
         }
         sandboxes.updateEntries(found);
         programmed = true;
-        dns.names(networks.names());
+        sandboxes.updateNames();
         tolerate(
                 "probes of other hosts",
                 () -> probes.follow(desired.values(), networks.ingress().map(LocalNetwork::bridge)));
@@ -204,8 +209,8 @@ public final class Overlay implements AutoCloseable {
     /** The periodic checks. Each one repairs its part. */
     private List<RepairLoop.Check> checks() {
         var checks = new ArrayList<>(networks.checks());
-        checks.add(new RepairLoop.Check(
-                Part.ofHost("the host's links and rules"), () -> host.repair(sandboxes.egressAddresses())));
+        checks.add(new RepairLoop.Check(Part.ofHost("the host's links and rules"), host::repair));
+        checks.add(new RepairLoop.Check(Part.of("bridge networks"), host.bridges()::repair));
         checks.add(new RepairLoop.Check(Part.of("host-mode ports for this node's containers"), () -> {
             host.repairHairpins();
             return false;
@@ -215,7 +220,7 @@ public final class Overlay implements AutoCloseable {
         checks.add(new RepairLoop.Check(Part.of("ports over IPv6"), this::repairIpv6));
         checks.add(new RepairLoop.Check(Part.of("leftovers"), () -> {
             networks.sweep();
-            host.sweep(sandboxes.egressAddresses());
+            host.egress().sweep();
             return false;
         }));
         return checks;
@@ -227,6 +232,7 @@ public final class Overlay implements AutoCloseable {
             return host.ipv6().repair();
         } finally {
             if (host.ipv6().active() != before) {
+                tolerate("bridge networks", host.bridges()::repair);
                 sandboxes.updateEntries(new ArrayList<>());
             }
         }
@@ -286,19 +292,29 @@ public final class Overlay implements AutoCloseable {
         listeners.forget(id);
     }
 
-    /** Moves a sandbox from its current networks to the networks of this spec. Its ports stay. */
-    public void relink(SandboxSpec spec) {
-        change(() -> sandboxes.relink(spec));
+    /** Moves a sandbox from its current networks to the networks of this spec. Empty if there is no such sandbox. */
+    public Optional<Sandbox> relink(SandboxSpec spec) {
+        return underLock(() -> translated(() -> sandboxes.relink(spec)));
+    }
+
+    /** Sets the bridge and macvlan networks of this host. See {@link BridgeNetworks#define}. */
+    public void define(List<Network> local) {
+        change(() -> host.define(local.stream().map(BridgeNetwork::new).toList()));
+    }
+
+    /** The routes of the host, to choose subnets. */
+    public HostRoutes routes() {
+        return underLock(() -> translated(host.links()::routes));
     }
 
     /** The host's address on the egress bridge. */
     public InterfaceAddress egressGateway() {
-        return host.egressAddress(host.gateway());
+        return host.egress().gateway();
     }
 
-    /** A sandbox's address on the egress bridge; empty if it has none. */
-    public Optional<InterfaceAddress> egressAddress(String id) {
-        return underLock(() -> sandboxes.egress(id).map(host::egressAddress));
+    /** A sandbox's addresses in the networks of this host, by their ids. The egress bridge is the network "bridge". */
+    public Map<String, NetworkAttachment> addresses(String id) {
+        return underLock(() -> sandboxes.addresses(id));
     }
 
     private void change(Runnable change) {

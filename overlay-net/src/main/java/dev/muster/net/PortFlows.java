@@ -97,7 +97,8 @@ final class PortFlows {
         });
         var addressed = new HashMap<Integer, InetAddress>();
         udp(state.addressed()).forEach((port, address) -> addressed.put(port, InetAddress.ofLiteral(address)));
-        var subnets = Stream.concat(Stream.of(state.frame().egress()), now.ingress().stream());
+        var subnets = Stream.of(Stream.of(state.frame().egress()), now.bridges().stream(), now.ingress().stream())
+                .flatMap(some -> some);
         wanted = new Ports(new UdpTargets<>(udp(targets), now.stopping()), addressed, subnets.toList());
         repair(rewritten);
     }

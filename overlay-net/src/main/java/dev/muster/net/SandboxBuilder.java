@@ -10,6 +10,7 @@ import dev.muster.net.link.NamespacePins;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.link.PeerEnd;
 import dev.muster.net.link.SandboxLinks;
+import dev.muster.net.plan.BridgeEndpoint;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -29,24 +31,23 @@ import java.util.stream.IntStream;
 final class SandboxBuilder {
     static final String PIN_PREFIX = "box-";
 
-    /** The routing table of the mesh's replies, in a namespace that has no other tables. */
-    private static final int REPLY_TABLE = 77;
-
     private final NamespacePins pins;
     private final HostSide host;
     private final LocalNetworks networks;
+    private final SandboxRoutes routes;
 
     SandboxBuilder(NamespacePins pins, HostSide host, LocalNetworks networks) {
         this.pins = pins;
         this.host = host;
         this.networks = networks;
+        this.routes = new SandboxRoutes(host);
     }
 
     /** An attachment with its network. */
     private record Endpoint(LocalNetwork network, InterfaceAddress address, int position) {}
 
     /** @throws OverlayException if the spec is invalid or names something that does not exist */
-    void check(SandboxSpec spec) {
+    private void check(SandboxSpec spec) {
         for (var endpoint : endpoints(spec)) {
             if (endpoint.network.holds(endpoint.address.address())) {
                 throw OverlayException.temporary("address " + endpoint.address + " in network "
@@ -60,34 +61,51 @@ final class SandboxBuilder {
         }
     }
 
-    /** A free address on the egress bridge, if the sandbox needs one. */
-    Optional<Ipv4> egress(SandboxSpec spec, Set<Ipv4> used) {
-        return reachesOutside(spec) ? Optional.of(host.chooseEgress(used)) : Optional.empty();
+    /** The record of a new sandbox: with its addresses, but without ports. */
+    SandboxRecord plan(SandboxSpec wanted) {
+        check(wanted);
+        var spec = assign(wanted, List.of());
+        return new SandboxRecord(spec, egress(spec, Optional.empty()), List.of(), 0, 0, true);
     }
 
-    /** Whether the sandbox reaches the outside: because its spec says so, or through a network that is not internal. */
-    private boolean reachesOutside(SandboxSpec spec) {
-        return spec.egress()
-                || !spec.hostPorts().isEmpty()
-                || spec.attachments().stream()
-                        .anyMatch(attachment ->
-                                !network(spec, attachment).tables().internal());
+    private SandboxSpec assign(SandboxSpec wanted, List<BridgeEndpoint> held) {
+        var spec = wanted.with(host.bridges().assign(wanted.local(), held));
+        for (var local : spec.bridges()) {
+            for (var overlay : endpoints(spec)) {
+                if (local.address().subnet().overlaps(overlay.address.subnet())) {
+                    throw OverlayException.fatal(
+                            "the subnets of the networks " + local.network().name() + " and "
+                                    + overlay.network.tables().name() + " overlap: a container cannot be in both");
+                }
+            }
+        }
+        return spec;
+    }
+
+    private Optional<Ipv4> egress(SandboxSpec spec, Optional<Ipv4> held) {
+        var overlays = endpoints(spec).stream()
+                .map(endpoint -> endpoint.network.tables())
+                .toList();
+        // Connections to the outside would end if a new bridge network took the place of the link.
+        boolean inUse = held.isPresent() && overlays.stream().anyMatch(overlay -> !overlay.internal());
+        return inUse || SandboxRoutes.needsEgress(spec, overlays)
+                ? held.or(() -> Optional.of(host.egress().choose()))
+                : Optional.empty();
     }
 
     /** Creates the whole sandbox. If a step fails, nothing remains. */
-    ResolverSockets build(SandboxSpec spec, Optional<Ipv4> egress) {
-        var endpoints = endpoints(spec);
+    ResolverSockets build(SandboxRecord record) {
         try {
-            return pins.create(PIN_PREFIX + spec.id(), inside -> build(endpoints, egress, inside));
+            return pins.create(PIN_PREFIX + record.spec().id(), inside -> build(record, inside));
         } catch (RuntimeException e) {
-            unplug(endpoints, egress);
+            unplug(record, _ -> true);
             throw e;
         }
     }
 
-    private ResolverSockets build(List<Endpoint> endpoints, Optional<Ipv4> egress, NetworkNamespace inside) {
+    private ResolverSockets build(SandboxRecord record, NetworkNamespace inside) {
         SandboxLinks.settings();
-        connect(endpoints, egress, endpoints.size(), inside);
+        connect(record, _ -> true, inside);
         var sockets = ResolverSockets.open(0, 0);
         try (var nftables = Nftables.open()) {
             writeTables(
@@ -95,7 +113,7 @@ final class SandboxBuilder {
                     () -> Preflight.probe(Preflight::mesh),
                     sockets.udpPort(),
                     sockets.tcpPort(),
-                    ingress(endpoints, egress, true));
+                    ingress(record, true));
         } catch (RuntimeException e) {
             sockets.close();
             throw e;
@@ -128,41 +146,36 @@ final class SandboxBuilder {
     /**
      * Creates links of a sandbox, with their addresses and routes. The calling thread is in the sandbox's namespace.
      *
-     * @param egressPosition the position of the link to the egress bridge, if that link is created
+     * @param wanted selects among {@link SandboxRecord#links}
      */
-    private void connect(List<Endpoint> endpoints, Optional<Ipv4> egress, int egressPosition, NetworkNamespace inside) {
+    private void connect(SandboxRecord record, Predicate<String> wanted, NetworkNamespace inside) {
         var links = new SandboxLinks();
-        for (var endpoint : endpoints) {
-            endpoint.network.plug(
-                    endpoint.address.address(), end(inside, endpoint.position, endpoint.address.address()));
-            links.address(endpoint.position, endpoint.address);
-            links.otherSubnets(
-                    endpoint.position,
-                    endpoint.address.address(),
-                    endpoint.network.tables().subnets());
-            var tables = endpoint.network.tables();
-            tables.ipv6()
-                    .ifPresent(ipv6 -> links.ipv6(
-                            endpoint.position,
-                            ipv6,
-                            endpoint.address.address(),
-                            tables.nodeAddress().address()));
-            if (tables.ingress()) {
-                SandboxLinks.acceptFromAnywhere(SandboxLinks.name(endpoint.position));
-                SandboxLinks.inheritMarks();
-                links.markedRoute(
-                        endpoint.position,
-                        endpoint.network.tables().nodeAddress().address(),
-                        SandboxTable.MARK,
-                        SandboxTable.MARK_MASK,
-                        REPLY_TABLE);
+        for (var endpoint : endpoints(record)) {
+            var address = endpoint.address.address();
+            if (wanted.test(endpoint.network.tables().id())) {
+                endpoint.network.plug(address, end(inside, SandboxLinks.Link.at(endpoint.position), new Mac(address)));
+                SandboxRoutes.overlay(links, endpoint.position, endpoint.address, endpoint.network.tables());
             }
         }
-        egress.ifPresent(address -> {
-            host.plug(address, end(inside, egressPosition, address));
-            links.address(egressPosition, host.egressAddress(address));
-            links.defaultRoute(egressPosition, host.gateway());
+        for (var endpoint : record.spec().bridges()) {
+            if (wanted.test(endpoint.network().id())) {
+                var link = record.link(endpoint);
+                host.bridges().plug(endpoint, !record.spec().hostPorts().isEmpty(), end(inside, link, endpoint.mac()));
+                links.addresses(link, endpoint);
+            }
+        }
+        record.egress().filter(_ -> wanted.test(SandboxRecord.EGRESS)).ifPresent(address -> {
+            int position = record.egressPosition();
+            host.egress()
+                    .plug(
+                            address,
+                            end(
+                                    inside,
+                                    SandboxLinks.Link.at(position),
+                                    record.egressMac().orElseThrow()));
+            links.address(position, host.egress().withPrefix(address));
         });
+        routes.defaults(links, record);
         links.execute();
     }
 
@@ -170,36 +183,60 @@ final class SandboxBuilder {
      * Recreates the links that a sandbox has lost. Returns true if there were any: its tables must then be rewritten.
      */
     boolean repair(SandboxRecord record) {
-        var endpoints = endpoints(record);
-        var lost = endpoints.stream()
+        var lost = new HashSet<String>();
+        endpoints(record).stream()
                 .filter(endpoint -> endpoint.network.lost(endpoint.address.address()))
-                .toList();
-        var egress = record.egress().filter(host::lost);
-        if (lost.isEmpty() && egress.isEmpty()) {
-            return false;
+                .forEach(endpoint -> lost.add(endpoint.network.tables().id()));
+        record.spec().bridges().stream()
+                .filter(endpoint -> endpoint.network().isMacvlan()
+                        ? !has(record, endpoint)
+                        : host.bridges().lost(endpoint))
+                .forEach(endpoint -> lost.add(endpoint.network().id()));
+        record.egress().filter(host.egress()::lost).ifPresent(_ -> lost.add(SandboxRecord.EGRESS));
+        if (!lost.isEmpty()) {
+            inside(record, namespace -> connect(record, lost::contains, namespace));
         }
-        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
-            namespace.run(() -> connect(lost, egress, record.egressPosition(), namespace));
-        }
-        return true;
+        return !lost.isEmpty();
     }
 
-    /** Replaces all links of a sandbox. Sockets notice nothing if their address stays. */
-    SandboxRecord relink(SandboxRecord before, SandboxSpec spec, Set<Ipv4> usedEgress) {
-        var egress = egress(spec, usedEgress).map(before.egress()::orElse);
-        var after = before.relinked(spec, egress);
-        var old = endpoints(before);
-        var endpoints = endpoints(after);
-        unplug(old, before.egress());
-        try (var namespace = pins.open(PIN_PREFIX + after.spec().id())) {
-            namespace.run(() -> {
-                var links = new SandboxLinks();
-                IntStream.range(0, before.links().size()).forEach(links::remove);
-                links.execute();
-                connect(endpoints, after.egress(), after.egressPosition(), namespace);
-            });
+    /** A macvlan link has no end on the host. It disappears with its parent. */
+    private boolean has(SandboxRecord record, BridgeEndpoint endpoint) {
+        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
+            return namespace
+                    .call(SandboxLinks::present)
+                    .contains(record.link(endpoint).index());
+        }
+    }
+
+    /** Moves a sandbox to other networks. The links that it keeps are not touched. If a step fails, nothing is added. */
+    SandboxRecord relink(SandboxRecord before, SandboxSpec wanted) {
+        var spec = assign(wanted, before.spec().bridges());
+        var after = before.relinked(spec, egress(spec, before.egress()));
+        Predicate<String> comes = link -> !before.links().contains(link);
+        disconnect(before, link -> !after.links().contains(link));
+        try {
+            inside(after, namespace -> connect(after, comes, namespace));
+        } catch (RuntimeException e) {
+            disconnect(after, comes);
+            throw e;
         }
         return after;
+    }
+
+    /** Deletes links, so that their addresses are free at once, even if something keeps the namespace alive. */
+    private void disconnect(SandboxRecord record, Predicate<String> goes) {
+        var positions = IntStream.range(0, record.links().size())
+                .filter(position -> goes.test(record.links().get(position)))
+                .boxed()
+                .toList();
+        unplug(record, goes);
+        if (!positions.isEmpty()) {
+            inside(record, _ -> {
+                var links = new SandboxLinks();
+                positions.forEach(links::remove);
+                links.execute();
+            });
+        }
     }
 
     /** Listens again for a sandbox that was there before, on its old ports if they are free. */
@@ -222,67 +259,66 @@ final class SandboxBuilder {
 
     /** Rewrites a sandbox's tables. */
     void rewrite(SandboxRecord record) {
-        inside(
-                record,
-                SandboxTable.rewrite(
-                        record.dnsUdpPort(),
-                        record.dnsTcpPort(),
-                        ingress(endpoints(record), record.egress(), record.zones())));
+        run(record, SandboxTable.rewrite(record.dnsUdpPort(), record.dnsTcpPort(), ingress(record, record.zones())));
     }
 
     /** Tells a sandbox on the ingress network through which hosts clients come in. */
     void updateEntries(SandboxRecord record) {
-        ingress(endpoints(record), record.egress(), record.zones())
-                .ifPresent(on -> inside(record, SandboxTable.entries(on.entries())));
+        ingress(record, record.zones()).ifPresent(on -> run(record, SandboxTable.entries(on.entries())));
     }
 
-    /** Lets a sandbox answer over IPv6 on the links through which IPv6 clients may come. Idempotent. */
-    void answerIpv6(SandboxRecord record) {
-        var endpoints = endpoints(record);
-        var mesh = endpoints.stream()
+    /** Gives a sandbox IPv6 on the links through which IPv6 clients may come, and on its way out. Idempotent. */
+    void addIpv6(SandboxRecord record) {
+        var mesh = endpoints(record).stream()
                 .filter(endpoint -> endpoint.network.tables().ingress() && networks.meshHasIpv6())
                 .findFirst();
-        var direct = record.egress()
-                .filter(_ -> !record.hostPorts().isEmpty() && host.ipv6().active());
-        if (mesh.isEmpty() && direct.isEmpty()) {
+        boolean direct = record.routedAddress().isPresent() && host.ipv6().active();
+        if (mesh.isEmpty() && !direct) {
             return;
         }
-        mesh.flatMap(_ -> ingress(endpoints, record.egress(), true))
-                .ifPresent(on -> inside(record, SandboxTable.ipv6(on)));
-        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
-            namespace.run(() -> {
-                var links = new SandboxLinks();
-                mesh.ifPresent(endpoint -> links.answerIpv6(
-                        endpoint.position,
-                        endpoint.address,
-                        endpoint.network.tables().nodeAddress().address(),
-                        REPLY_TABLE));
-                direct.ifPresent(address -> links.answerIpv6(
-                        record.egressPosition(), host.egressAddress(address), host.gateway(), REPLY_TABLE + 1));
-                links.execute();
-            });
-        }
+        mesh.flatMap(_ -> ingress(record, true)).ifPresent(on -> run(record, SandboxTable.ipv6(on)));
+        inside(record, _ -> {
+            var links = new SandboxLinks();
+            mesh.ifPresent(endpoint ->
+                    SandboxRoutes.meshIpv6(links, endpoint.position, endpoint.address, endpoint.network.tables()));
+            if (direct) {
+                routes.derivedIpv6(links, record);
+            }
+            links.execute();
+        });
     }
 
+    /** The other links disappear with the namespace, which is cheaper. */
     void remove(SandboxRecord record) {
+        var local = record.spec().bridges().stream()
+                .map(endpoint -> endpoint.network().id())
+                .toList();
+        KernelErrors.tolerate(
+                "the links of container " + record.spec().id(), () -> disconnect(record, local::contains));
         pins.remove(PIN_PREFIX + record.spec().id());
-        var endpoints = new ArrayList<Endpoint>();
+        unplug(record, _ -> true);
+    }
+
+    private void unplug(SandboxRecord record, Predicate<String> goes) {
         for (var attachment : record.spec().attachments()) {
             networks.get(attachment.getNetworkId())
-                    .ifPresent(network -> endpoints.add(
-                            new Endpoint(network, InterfaceAddress.parse(attachment.getAddress()), endpoints.size())));
+                    .filter(_ -> goes.test(attachment.getNetworkId()))
+                    .ifPresent(network -> network.unplug(
+                            InterfaceAddress.parse(attachment.getAddress()).address()));
         }
-        unplug(endpoints, record.egress());
+        record.spec().bridges().stream()
+                .filter(endpoint -> goes.test(endpoint.network().id()))
+                .forEach(host.bridges()::release);
+        record.egress().filter(_ -> goes.test(SandboxRecord.EGRESS)).ifPresent(host.egress()::unplug);
     }
 
-    private void unplug(List<Endpoint> endpoints, Optional<Ipv4> egress) {
-        for (var endpoint : endpoints) {
-            endpoint.network.unplug(endpoint.address.address());
+    private void inside(SandboxRecord record, Consumer<NetworkNamespace> work) {
+        try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
+            namespace.run(() -> work.accept(namespace));
         }
-        egress.ifPresent(host::unplug);
     }
 
-    private void inside(SandboxRecord record, String commands) {
+    private void run(SandboxRecord record, String commands) {
         try (var namespace = pins.open(PIN_PREFIX + record.spec().id())) {
             Nftables.runIn(namespace, commands);
         }
@@ -336,19 +372,18 @@ final class SandboxBuilder {
         return address;
     }
 
-    private static PeerEnd end(NetworkNamespace inside, int position, Ipv4 address) {
-        return new PeerEnd(inside, SandboxLinks.name(position), SandboxLinks.index(position), new Mac(address));
+    private static PeerEnd end(NetworkNamespace inside, SandboxLinks.Link link, Mac mac) {
+        return new PeerEnd(inside, SandboxLinks.name(link.position()), link.index(), mac);
     }
 
-    private static Optional<SandboxTable.Ingress> ingress(
-            List<Endpoint> endpoints, Optional<Ipv4> egress, boolean zones) {
-        return endpoints.stream()
+    private Optional<SandboxTable.Ingress> ingress(SandboxRecord record, boolean zones) {
+        return endpoints(record).stream()
                 .filter(endpoint -> endpoint.network.tables().ingress())
                 .findFirst()
                 .map(endpoint -> new SandboxTable.Ingress(
                         SandboxLinks.name(endpoint.position),
-                        SandboxLinks.name(endpoints.size()),
-                        egress.orElseThrow(),
+                        SandboxLinks.name(record.egressPosition()),
+                        record.egress().orElseThrow(),
                         entries(endpoint.network.tables()),
                         zones));
     }

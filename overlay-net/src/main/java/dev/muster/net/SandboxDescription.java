@@ -1,7 +1,7 @@
 package dev.muster.net;
 
+import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.LetterCase;
-import dev.muster.api.NetworkAttachment;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.dns.ResolverSockets;
 import dev.muster.net.dns.SandboxView;
@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Derives from a sandbox's record the container's network files and the resolver's view. Pure. */
 final class SandboxDescription {
@@ -58,14 +59,19 @@ final class SandboxDescription {
                 aliases.put(LetterCase.lower(alias), List.of(address));
             }
         }
+        var links = new HashMap<String, String>();
+        record.spec()
+                .local()
+                .getLinksMap()
+                .forEach((alias, name) -> links.put(LetterCase.lower(alias), LetterCase.lower(name)));
         return new SandboxView(
                 record.spec().id(),
                 netns,
-                record.spec().attachments().stream()
-                        .map(NetworkAttachment::getNetworkId)
+                Stream.concat(record.spec().networkIds().stream(), Stream.of(LocalNames.ofLinks(record)))
                         .toList(),
                 aliases,
-                record.egress().isPresent(),
+                links,
+                record.egress().isPresent() || record.gateway().isPresent(),
                 record.spec().dnsOptions().stream()
                         .anyMatch(option -> option.startsWith(NDOTS) && !option.equals(NDOTS + "0")),
                 record.spec().dnsServers().stream().map(ResolvConf::server).toList());
@@ -94,6 +100,10 @@ final class SandboxDescription {
             lines.add(address + "\t" + spec.hostname());
             ipv6.apply(attachment.getNetworkId())
                     .ifPresent(found -> lines.add(found.text(address) + "\t" + spec.hostname()));
+        }
+        for (var endpoint : spec.bridges()) {
+            lines.add(endpoint.address().address() + "\t" + spec.hostname());
+            endpoint.address6().ifPresent(address -> lines.add(Ipv6Subnet.text(address) + "\t" + spec.hostname()));
         }
         return lines;
     }

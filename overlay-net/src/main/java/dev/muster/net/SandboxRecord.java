@@ -1,15 +1,21 @@
 package dev.muster.net;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.muster.api.LocalAttachments;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.net.link.SandboxLinks;
+import dev.muster.net.plan.BridgeEndpoint;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Mac;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,7 +39,7 @@ record SandboxRecord(
         boolean zones,
         List<String> links) {
     private static final String FORMAT = "muster-sandbox 1";
-    private static final String EGRESS = "egress";
+    static final String EGRESS = "egress";
     private static final String UNUSED = "-";
 
     SandboxRecord {
@@ -53,9 +59,7 @@ record SandboxRecord(
     }
 
     private static List<String> links(SandboxSpec spec, Optional<Ipv4> egress) {
-        return Stream.concat(
-                        spec.attachments().stream().map(NetworkAttachment::getNetworkId),
-                        egress.stream().map(_ -> EGRESS))
+        return Stream.concat(spec.networkIds().stream(), egress.stream().map(_ -> EGRESS))
                 .toList();
     }
 
@@ -77,6 +81,37 @@ record SandboxRecord(
     /** Negative if it has no link to the egress bridge. */
     int egressPosition() {
         return links.indexOf(EGRESS);
+    }
+
+    /** Its link in a bridge or macvlan network. */
+    SandboxLinks.Link link(BridgeEndpoint endpoint) {
+        return SandboxLinks.Link.of(links.indexOf(endpoint.network().id()), endpoint);
+    }
+
+    Optional<Mac> egressMac() {
+        return egress.map(address -> Mac.chosen(spec.local().getEgressMac(), address));
+    }
+
+    /** The local network that has its default route; empty if the egress bridge has it, or nothing. */
+    Optional<BridgeEndpoint> gateway() {
+        return spec.bestGateway()
+                .filter(best -> egress.isEmpty()
+                        || (best.priority() > 0
+                                && (!best.network().isMacvlan()
+                                        || spec.hostPorts().isEmpty())));
+    }
+
+    /** Its address on the link that leads through the host to the outside. Published ports lead there. */
+    Optional<Ipv4> routedAddress() {
+        return gateway().isEmpty()
+                ? egress
+                : gateway()
+                        .filter(gateway -> !gateway.network().isMacvlan())
+                        .map(gateway -> gateway.address().address());
+    }
+
+    SandboxRecord withHostPorts(List<PortConfig> ports) {
+        return new SandboxRecord(spec, egress, ports, dnsUdpPort, dnsTcpPort, zones, links);
     }
 
     SandboxRecord withDnsPorts(int udp, int tcp) {
@@ -105,6 +140,10 @@ record SandboxRecord(
         egress.ifPresent(address -> lines.add(line("egress", address.toString())));
         lines.add(line("resolver", Integer.toString(dnsUdpPort), Integer.toString(dnsTcpPort)));
         lines.add(line("links", links.toArray(String[]::new)));
+        if (spec.local().getSerializedSize() > 0) {
+            lines.add(line(
+                    "local", Base64.getEncoder().encodeToString(spec.local().toByteArray())));
+        }
         if (zones) {
             lines.add("zones");
         }
@@ -128,7 +167,8 @@ record SandboxRecord(
                 single(lines, "dns-servers"),
                 single(lines, "dns-search"),
                 single(lines, "dns-options"),
-                Boolean.parseBoolean(single(lines, "wants-egress").getFirst()));
+                Boolean.parseBoolean(single(lines, "wants-egress").getFirst()),
+                local(all(lines, "local").stream().findFirst().orElse(List.of(""))));
         var egress = all(lines, "egress").stream().findFirst().map(values -> Ipv4.parse(values.getFirst()));
         return new SandboxRecord(
                 spec,
@@ -138,6 +178,14 @@ record SandboxRecord(
                 Integer.parseInt(resolver.get(1)),
                 lines.contains("zones"),
                 all(lines, "links").stream().findFirst().orElse(links(spec, egress)));
+    }
+
+    private static LocalAttachments local(List<String> values) {
+        try {
+            return LocalAttachments.parseFrom(Base64.getDecoder().decode(values.getFirst()));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("sandbox record has a damaged line \"local\"", e);
+        }
     }
 
     private static NetworkAttachment attachment(List<String> values) {

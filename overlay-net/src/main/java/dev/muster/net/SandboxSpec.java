@@ -1,10 +1,15 @@
 package dev.muster.net;
 
+import dev.muster.api.LocalAttachments;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
+import dev.muster.net.plan.BridgeEndpoint;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The network that a container wants.
@@ -16,6 +21,7 @@ import java.util.regex.Pattern;
  * @param dnsSearch empty: the host's search list
  * @param dnsOptions the options of resolv.conf; {@code ndots:0} is the default for ndots
  * @param egress whether it reaches the outside even without a network that is not internal (a container on no network)
+ * @param local its bridge and macvlan networks, whose links follow those of the attachments
  */
 public record SandboxSpec(
         String id,
@@ -25,7 +31,8 @@ public record SandboxSpec(
         List<String> dnsServers,
         List<String> dnsSearch,
         List<String> dnsOptions,
-        boolean egress) {
+        boolean egress,
+        LocalAttachments local) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,127}");
 
     public SandboxSpec {
@@ -38,5 +45,52 @@ public record SandboxSpec(
         if (!ID.matcher(id).matches()) {
             throw new IllegalArgumentException("sandbox id \"" + id + "\" must match " + ID);
         }
+    }
+
+    /** A sandbox without bridge and macvlan networks. */
+    public SandboxSpec(
+            String id,
+            String hostname,
+            List<NetworkAttachment> attachments,
+            List<PortConfig> hostPorts,
+            List<String> dnsServers,
+            List<String> dnsSearch,
+            List<String> dnsOptions,
+            boolean egress) {
+        this(
+                id,
+                hostname,
+                attachments,
+                hostPorts,
+                dnsServers,
+                dnsSearch,
+                dnsOptions,
+                egress,
+                LocalAttachments.getDefaultInstance());
+    }
+
+    SandboxSpec with(LocalAttachments other) {
+        return new SandboxSpec(id, hostname, attachments, hostPorts, dnsServers, dnsSearch, dnsOptions, egress, other);
+    }
+
+    List<BridgeEndpoint> bridges() {
+        return local.getNetworksList().stream().map(BridgeEndpoint::new).toList();
+    }
+
+    /** The ids of all its networks, in order. */
+    List<String> networkIds() {
+        return Stream.concat(
+                        attachments.stream().map(NetworkAttachment::getNetworkId),
+                        bridges().stream().map(endpoint -> endpoint.network().id()))
+                .toList();
+    }
+
+    /** The best of its local networks that lead to the outside: by priority, then a bridge, then the first. */
+    Optional<BridgeEndpoint> bestGateway() {
+        return bridges().stream()
+                .filter(endpoint -> !endpoint.network().internal())
+                .min(Comparator.comparingLong(BridgeEndpoint::priority)
+                        .reversed()
+                        .thenComparing(endpoint -> endpoint.network().isMacvlan()));
     }
 }

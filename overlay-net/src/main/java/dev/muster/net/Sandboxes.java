@@ -3,7 +3,10 @@ package dev.muster.net;
 import static dev.muster.net.KernelErrors.attempt;
 import static dev.muster.net.KernelErrors.tolerate;
 
+import dev.muster.api.NetworkAttachment;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.NodeProblem;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.net.dns.DnsServer;
 import dev.muster.net.dns.HostResolvers;
 import dev.muster.net.dns.SandboxView;
@@ -12,14 +15,15 @@ import dev.muster.net.plan.Ipv4;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The networks of this node's containers: their records, links, ports and resolvers. The overlay calls it under its lock. */
 final class Sandboxes {
@@ -82,7 +86,14 @@ final class Sandboxes {
         sandboxes.put(id, present);
         inherited.add(id);
         dns.serve(id, sockets, view(present));
-        record.egress().ifPresent(address -> host.publish(record.hostPorts(), address));
+        record.egress()
+                .ifPresent(address ->
+                        host.egress().adopt(address, record.egressMac().orElseThrow()));
+        record.spec()
+                .bridges()
+                .forEach(endpoint -> host.bridges()
+                        .adopt(endpoint, !record.spec().hostPorts().isEmpty()));
+        record.routedAddress().ifPresent(address -> host.publish(record.hostPorts(), address));
     }
 
     private void forget(String id) {
@@ -123,10 +134,10 @@ final class Sandboxes {
                 if (inherited.contains(record.spec().id())) {
                     builder.rewrite(record);
                     inherited.remove(record.spec().id());
-                    answerIpv6(record);
+                    addIpv6(record);
                 } else if (changed) {
                     builder.updateEntries(record);
-                    answerIpv6(record);
+                    addIpv6(record);
                 }
             });
         }
@@ -139,8 +150,8 @@ final class Sandboxes {
     }
 
     /** A container that cannot have IPv6 still serves over IPv4. */
-    private void answerIpv6(SandboxRecord record) {
-        tolerate("IPv6 for container " + record.spec().id(), () -> builder.answerIpv6(record));
+    private void addIpv6(SandboxRecord record) {
+        tolerate("IPv6 for container " + record.spec().id(), () -> builder.addIpv6(record));
     }
 
     List<RepairLoop.Check> checks() {
@@ -163,42 +174,88 @@ final class Sandboxes {
             return false;
         }
         builder.rewrite(record);
-        answerIpv6(record);
+        addIpv6(record);
         return true;
     }
 
-    Optional<Ipv4> egress(String id) {
-        return Optional.ofNullable(sandboxes.get(id)).flatMap(SandboxRecord::egress);
+    /** A sandbox's addresses in the networks of this host, by their ids. */
+    Map<String, NetworkAttachment> addresses(String id) {
+        var addresses = new HashMap<String, NetworkAttachment>();
+        Optional.ofNullable(sandboxes.get(id)).ifPresent(record -> {
+            record.egress()
+                    .ifPresent(address -> addresses.put(
+                            PredefinedNetwork.BRIDGE.id(),
+                            NetworkAttachment.newBuilder()
+                                    .setAddress(
+                                            host.egress().withPrefix(address).toString())
+                                    .build()));
+            record.spec()
+                    .local()
+                    .getNetworksList()
+                    .forEach(local -> addresses.put(
+                            local.getNetwork().getId(),
+                            NetworkAttachment.newBuilder()
+                                    .setAddress(local.getAddress())
+                                    .setAddress6(local.getAddress6())
+                                    .build()));
+        });
+        return addresses;
     }
 
-    Set<Ipv4> egressAddresses() {
-        return sandboxes.values().stream()
-                .flatMap(record -> record.egress().stream())
-                .collect(Collectors.toSet());
+    /** Gives the resolver the names in all networks, and opens the connections that links allow. */
+    void updateNames() {
+        var names = new HashMap<>(networks.names());
+        names.putAll(LocalNames.of(all()));
+        dns.names(names);
+        tolerate("links between containers", () -> host.link(LocalNames.links(all())));
     }
 
     Sandbox build(SandboxSpec spec) {
-        builder.check(spec);
-        var egress = builder.egress(spec, egressAddresses());
-        var hostPorts = host.bind(spec.hostPorts());
-        var sockets = builder.build(spec, egress);
-        var record = new SandboxRecord(spec, egress, hostPorts, sockets.udpPort(), sockets.tcpPort(), true);
+        var planned = withPorts(builder.plan(spec));
+        var sockets = builder.build(planned);
+        var record = planned.withDnsPorts(sockets.udpPort(), sockets.tcpPort());
         try {
-            if (!hostPorts.isEmpty()) {
-                host.publish(hostPorts, egress.orElseThrow());
+            if (!record.hostPorts().isEmpty()) {
+                host.publish(record.hostPorts(), record.routedAddress().orElseThrow());
                 host.apply();
             }
             records.put(record);
         } catch (RuntimeException e) {
             sockets.close();
-            host.unpublish(hostPorts);
+            host.unpublish(record.hostPorts());
             builder.remove(record);
             throw e;
         }
         sandboxes.put(spec.id(), record);
         dns.serve(spec.id(), sockets, view(record));
-        answerIpv6(record);
+        follow(record);
+        addIpv6(record);
         return describe(record);
+    }
+
+    /** The record with its ports bound, or without any if nothing leads to it. */
+    private SandboxRecord withPorts(SandboxRecord record) {
+        if (record.routedAddress().isEmpty()) {
+            return record.withHostPorts(List.of());
+        }
+        var address = record.gateway()
+                .flatMap(gateway -> gateway.network().option(NetworkDriver.HOST_BINDING))
+                .filter(text -> !text.equals("0.0.0.0"))
+                .orElse("");
+        var wanted = record.spec().hostPorts().stream()
+                .map(port -> port.getHostIp().isEmpty()
+                        ? port.toBuilder().setHostIp(address).build()
+                        : port)
+                .toList();
+        return record.hostPorts().isEmpty() ? record.withHostPorts(host.bind(wanted)) : record;
+    }
+
+    /** Tells the resolver and the host about a sandbox that has come or gone. */
+    private void follow(SandboxRecord record) {
+        if (record.spec().local().getSerializedSize() > 0) {
+            updateNames();
+        }
+        host.ipv6().follow();
     }
 
     void detach(String id) {
@@ -215,18 +272,30 @@ final class Sandboxes {
         records.remove(id);
         inherited.remove(id);
         sandboxes.remove(id);
+        follow(record);
     }
 
-    void relink(SandboxSpec spec) {
+    Optional<Sandbox> relink(SandboxSpec spec) {
         var before = sandboxes.get(spec.id());
         if (before == null) {
-            return;
+            return Optional.empty();
         }
-        var after = builder.relink(before, spec, egressAddresses());
+        var moved = builder.relink(before, spec);
+        SandboxRecord after;
+        try {
+            after = withPorts(moved);
+        } catch (OverlayException e) {
+            builder.relink(moved, before.spec());
+            throw e;
+        }
         records.put(after);
         dns.drop(spec.id());
+        host.unpublish(before.hostPorts());
         adopt(spec.id(), after);
+        host.apply();
+        follow(after);
         updateEntries(new ArrayList<>());
+        return find(spec.id());
     }
 
     private Sandbox describe(SandboxRecord record) {
@@ -234,7 +303,7 @@ final class Sandboxes {
                 record,
                 netns(record),
                 resolvers.current(),
-                host.gateway(),
+                host.egress().gateway().address(),
                 id -> networks.get(id).flatMap(network -> network.tables().ipv6()));
     }
 

@@ -1,7 +1,9 @@
 package dev.muster.worker;
 
 import dev.muster.api.Architectures;
+import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.worker.agent.Agent;
 import dev.muster.worker.container.StandaloneParts;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthMonitor;
@@ -9,7 +11,7 @@ import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.RegistryClient;
 import dev.muster.worker.image.RegistryHosts;
 import dev.muster.worker.journal.Journal;
-import dev.muster.worker.journal.StandaloneRecords;
+import dev.muster.worker.journal.Records;
 import dev.muster.worker.log.Deliveries;
 import dev.muster.worker.log.LogSpool;
 import dev.muster.worker.metrics.CountedRuntime;
@@ -31,6 +33,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.function.Supplier;
 
 /** Opens the services that tasks need on this node, with the state that an earlier process left. */
 record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
@@ -102,8 +105,15 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
         return !Files.exists(config.runDir().resolve("tasks"));
     }
 
-    StandaloneParts forStandalones(WorkerConfig config, Runnable needNetwork) {
+    StandaloneParts forStandalones(WorkerConfig config, Supplier<Agent> agent) {
+        var records = new Records<>(
+                config.dataDir().resolve("containers"), StandaloneContainer.parser(), StandaloneContainer::getKey);
         return new StandaloneParts(
-                services, kept, logs, new StandaloneRecords(config.dataDir().resolve("containers")), needNetwork);
+                services,
+                kept,
+                logs,
+                records,
+                () -> agent.get().needNetwork(),
+                () -> !agent.get().managers().isEmpty());
     }
 }

@@ -25,6 +25,7 @@ import dev.muster.worker.agent.ClusterListener;
 import dev.muster.worker.agent.ManagerLinks;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalones;
+import dev.muster.worker.container.UserNetworks;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.image.ContainerdImages;
 import dev.muster.worker.image.UserImages;
@@ -78,6 +79,7 @@ public final class WorkerNode implements AutoCloseable {
     private final ContainerdImages images;
     private final NodeServices services;
     private final Standalones standalones;
+    private final UserNetworks userNetworks;
     private final Containers containers;
     private final Handler containerApi;
     private final ImageHousekeeping housekeeping;
@@ -107,8 +109,11 @@ public final class WorkerNode implements AutoCloseable {
         var parts = NodeParts.open(config, sources, daemon, ociRuntime, images, meters);
         this.services = parts.services();
         this.standalones = new Standalones(
-                parts.forStandalones(config, () -> agent.needNetwork()),
-                name -> userImages().handle(name),
+                parts.forStandalones(config, () -> agent), name -> userImages().handle(name), sources.secureRandom());
+        this.userNetworks = new UserNetworks(
+                standalones,
+                config.dataDir().resolve("networks"),
+                config.defaults().addressPools(),
                 sources.secureRandom());
         this.containers = new Containers(services, this::controllers, Optional.of(standalones));
         this.containerApi = api.apply(containers);
@@ -136,6 +141,7 @@ public final class WorkerNode implements AutoCloseable {
             try {
                 var node = new WorkerNode(config, sources, meters, daemon, claim, api);
                 node.agent.start();
+                node.userNetworks.start();
                 node.standalones.start(rebooted);
                 return node;
             } catch (RuntimeException e) {
@@ -205,7 +211,8 @@ public final class WorkerNode implements AutoCloseable {
      * state; volumes, images and stand-alone containers stay. Afterwards the node can join a cluster again.
      */
     public synchronized void leave() {
-        boolean needsNetwork = standalones.leaveCluster();
+        boolean needsNetwork =
+                standalones.leaveCluster() || !userNetworks.known().all().isEmpty();
         agent.disconnect();
         try {
             if (!agent.controllers().eraseAll(LEAVING_TIMEOUT)) {
@@ -265,6 +272,10 @@ public final class WorkerNode implements AutoCloseable {
 
     public TaskNetworks networks() {
         return services.networks();
+    }
+
+    public UserNetworks userNetworks() {
+        return userNetworks;
     }
 
     /** This node's containers as users know them. */

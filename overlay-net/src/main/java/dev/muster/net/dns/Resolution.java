@@ -30,7 +30,7 @@ sealed interface Resolution {
     /** Decides; {@code names} has all networks by id. */
     static Resolution of(DnsMessage.Query query, SandboxView view, Map<String, NetworkNames> names) {
         var name = query.name();
-        var known = addresses(name, view, names);
+        var known = addresses(view.links().getOrDefault(name, name), view, names);
         if (known.isPresent()) {
             return switch (query.type()) {
                 case DnsMessage.TYPE_A -> new Addresses(known.get());

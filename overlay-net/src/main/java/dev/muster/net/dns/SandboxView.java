@@ -13,6 +13,7 @@ import java.util.Map;
  * @param netns the namespace from which its own servers are asked
  * @param networks ids of the networks it is on, in order: the first that knows a name answers
  * @param aliases names of this container that the managers' tables may not have, in lower case
+ * @param links the names that its own aliases of other containers stand for, all in lower case
  * @param forwards whether other names are looked up outside; on internal networks alone they are not
  * @param completes whether the container was told to try short names with its search list first; bare short names are
  *     then not looked up outside
@@ -23,6 +24,7 @@ public record SandboxView(
         Path netns,
         List<String> networks,
         Map<String, List<Ipv4>> aliases,
+        Map<String, String> links,
         boolean forwards,
         boolean completes,
         List<InetAddress> servers) {}

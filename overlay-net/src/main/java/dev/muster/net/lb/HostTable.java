@@ -29,10 +29,18 @@ public final class HostTable {
 
     /** An address with a port: the target of a host-mode port or of a probe, or a closed endpoint. */
     public record Target(Ipv4 address, int port) {
-        private String text() {
+        String text() {
             return address + " . " + port;
         }
+
+        /** Over IPv6 a closed endpoint is closed on all addresses, because those of its host are not known. */
+        String portText() {
+            return Integer.toString(port);
+        }
     }
+
+    /** A container on the egress bridge that may call another one there. */
+    public record Link(Ipv4 from, Ipv4 to) {}
 
     /**
      * The settings whose change rewrites the whole table.
@@ -59,10 +67,11 @@ public final class HostTable {
             Balance<PublishedPort> mesh,
             SortedMap<PublishedPort, Target> hostPorts,
             Map<PublishedPort, String> addressed,
-            Set<Target> closed) {
+            Set<Target> closed,
+            Set<Link> links) {
 
         State emptied() {
-            return new State(frame, new TreeSet<>(), Balance.empty(), new TreeMap<>(), Map.of(), Set.of());
+            return new State(frame, new TreeSet<>(), Balance.empty(), new TreeMap<>(), Map.of(), Set.of(), Set.of());
         }
     }
 
@@ -116,6 +125,9 @@ public final class HostTable {
               set closed {
                 type ipv4_addr . inet_service
               }
+              set links {
+                type ipv4_addr . ipv4_addr
+              }
               chain arriving {
                 type nat hook prerouting priority -101; policy accept;
                 iifname != "%4$s" ip daddr != 127.0.0.0/8 fib daddr type local goto local
@@ -134,6 +146,7 @@ public final class HostTable {
                 iifname "%4$s" drop
                 oifname "%2$s" ct status dnat accept
                 oifname "%2$s" ct state established,related accept
+                oifname "%2$s" iifname "%2$s" ip saddr . ip daddr @links accept
                 oifname "%2$s" drop
               }
               chain leaving {
@@ -199,6 +212,7 @@ public final class HostTable {
         var text = new StringBuilder();
         SetText.follow(text, "ip " + name + " peers", before.peers, after.peers, Ipv4::toString);
         SetText.follow(text, "ip " + name + " closed", before.closed, after.closed, Target::text);
+        SetText.follow(text, "ip " + name + " links", before.links, after.links, link -> link.from + " . " + link.to);
         return text + new PortRules(IpVersion.V4, name).changes(before, after);
     }
 }

@@ -42,7 +42,8 @@ public final class NftablesProbe {
                             new Balance<>(mesh),
                             new TreeMap<>(),
                             Map.of(),
-                            Set.of(new HostTable.Target(SAMPLE, 80)))));
+                            Set.of(new HostTable.Target(SAMPLE, 80)),
+                            Set.of())));
             nftables.accept(SandboxTable.rewrite(1, 1, Optional.empty()));
             return Optional.empty();
         } catch (NftablesException e) {

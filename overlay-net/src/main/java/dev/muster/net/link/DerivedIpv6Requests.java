@@ -31,12 +31,12 @@ final class DerivedIpv6Requests {
 
     /** Whether any link has an IPv6 address that clients could call. */
     static boolean anyGlobalAddress(NetlinkSocket socket) {
-        return Ipv6Requests.globalAddresses(socket).stream()
+        return Ipv6Requests.globalAddresses(socket, link -> link < HostLinks.FIRST_OWN_INDEX).stream()
                 .anyMatch(address -> DerivedIpv6.of(address).isEmpty());
     }
 
-    static NetlinkRequest neighbour(int index, Ipv4 address) {
-        return Ipv6Requests.neighbour(index, derived(address), new Mac(address));
+    static NetlinkRequest neighbour(int index, Ipv4 address, Mac mac) {
+        return Ipv6Requests.neighbour(index, derived(address), mac);
     }
 
     static NetlinkRequest removeNeighbour(int index, Ipv4 address) {
@@ -50,17 +50,13 @@ final class DerivedIpv6Requests {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * A route for sockets that have a port. A TCP client has none yet when it looks for its route, so a container's own calls over IPv6
-     * still fail immediately.
-     */
+    /** A route for sockets that have a port. A TCP client has none yet when it looks for its route. */
     static List<NetlinkRequest> replyRoute(int index, Ipv4 own, Ipv4 gateway, int table) {
         var anyPort = ByteBuffer.allocate(4)
                 .order(ByteOrder.nativeOrder())
                 .putShort((short) 1)
                 .putShort((short) 65_534);
         return List.of(
-                neighbour(index, gateway),
                 Ipv6Requests.defaultRoute(index, derived(gateway), table),
                 rule(table)
                         .sourceLength(128)
@@ -76,7 +72,7 @@ final class DerivedIpv6Requests {
                 .tolerating(Errno.EEXIST);
     }
 
-    private static byte[] derived(Ipv4 address) {
+    static byte[] derived(Ipv4 address) {
         return new DerivedIpv6(address).octets();
     }
 }

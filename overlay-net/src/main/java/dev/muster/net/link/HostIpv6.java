@@ -2,10 +2,11 @@ package dev.muster.net.link;
 
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
+import dev.muster.net.plan.Mac;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +35,7 @@ public record HostIpv6(NetworkNamespace host, NetlinkSocket socket) {
     }
 
     /** Gives a link its address and exactly these neighbours. */
-    public void connect(String name, InterfaceAddress own, Set<Ipv4> neighbours) {
+    public void connect(String name, InterfaceAddress own, Map<Ipv4, Mac> neighbours) {
         var link = Links.list(socket).stream()
                 .filter(found -> found.name().equals(name))
                 .findFirst();
@@ -45,11 +46,13 @@ public record HostIpv6(NetworkNamespace host, NetlinkSocket socket) {
         var known = DerivedIpv6Requests.neighbours(socket, index);
         var requests = new ArrayList<>(List.of(DerivedIpv6Requests.address(index, own)));
         known.stream()
-                .filter(address -> !neighbours.contains(address))
+                .filter(address -> !neighbours.containsKey(address))
                 .forEach(address -> requests.add(DerivedIpv6Requests.removeNeighbour(index, address)));
-        neighbours.stream()
-                .filter(address -> !known.contains(address))
-                .forEach(address -> requests.add(DerivedIpv6Requests.neighbour(index, address)));
+        neighbours.forEach((address, mac) -> {
+            if (!known.contains(address)) {
+                requests.add(DerivedIpv6Requests.neighbour(index, address, mac));
+            }
+        });
         socket.execute(requests);
     }
 

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  * the host's link into the ingress network. Not thread-safe: the overlay calls it under its lock.
  */
 public final class HostLinks implements AutoCloseable {
+    /** The links with this or a higher index are ours. */
+    static final int FIRST_OWN_INDEX = 0x40000000;
+
     /** Linux keeps 15 characters of a name. */
     private static final String EGRESS = "-egress";
 
@@ -80,13 +84,13 @@ public final class HostLinks implements AutoCloseable {
     /** The addresses of the host's links, in one version of IP. */
     public Set<InetAddress> addresses(boolean ipv6) {
         var octets = ipv6
-                ? Ipv6Requests.globalAddresses(socket).stream()
+                ? Ipv6Requests.globalAddresses(socket, _ -> true).stream()
                 : Addresses.list(socket).stream()
                         .map(one -> one.address().address().octets());
         return octets.map(Connections::address).collect(Collectors.toSet());
     }
 
-    /** The host's routes, without those through our own bridge. */
+    /** The host's routes, without those through the egress bridge. */
     public HostRoutes routes() {
         var own = index(egressLink());
         return new HostRoutes(Routes.list(socket).stream()
@@ -148,18 +152,18 @@ public final class HostLinks implements AutoCloseable {
 
     /** Gives a container its port on the egress bridge. */
     public void plugEgress(Ipv4 address, int mtu, PeerEnd container) {
-        Links.createPort(socket, egressPort(address), egressIndex(address), egressBridge, mtu, container);
-        socket.execute(member(address, egressBridge));
+        Links.createPort(socket, egressPort(address), indexOf(address), egressBridge, mtu, container);
+        socket.execute(member(address, container.mac(), egressBridge));
     }
 
     /**
      * The entries that lead to a container's port and to no other. Nothing is flooded, and no other container can claim
      * the address.
      */
-    private List<NetlinkRequest> member(Ipv4 address, int bridge) {
-        int port = egressIndex(address);
+    private List<NetlinkRequest> member(Ipv4 address, Mac mac, int bridge) {
+        int port = indexOf(address);
         return List.of(
-                options(address, hairpins), Neighbours.atPort(port, address), Neighbours.neighbour(bridge, address));
+                options(address, hairpins), Neighbours.atPort(port, mac), Neighbours.neighbour(bridge, address, mac));
     }
 
     private NetlinkRequest options(Ipv4 address, Set<Ipv4> open) {
@@ -188,7 +192,7 @@ public final class HostLinks implements AutoCloseable {
      * @param held the addresses of the containers that should have a port
      * @return the addresses that have no port
      */
-    public SortedSet<Ipv4> repairEgress(Set<Ipv4> held) {
+    public SortedSet<Ipv4> repairEgress(Map<Ipv4, Mac> held) {
         var links = new HashMap<String, Links.Link>();
         Links.list(socket).forEach(link -> links.put(link.name(), link));
         int bridge = Objects.requireNonNull(links.get(egressLink()), "the egress bridge has just been deleted")
@@ -196,12 +200,13 @@ public final class HostLinks implements AutoCloseable {
         var known = new HashSet<>(Neighbours.neighbours(socket, bridge));
         var forwarded = new HashSet<Ipv4>();
         for (var entry : Neighbours.forwarding(socket)) {
-            if (entry.ofBridge() && entry.port() == egressIndex(entry.mac().address())) {
+            if (entry.ofBridge() && entry.port() == indexOf(entry.mac().address())) {
                 forwarded.add(entry.mac().address());
             }
         }
         var lost = new TreeSet<Ipv4>();
-        for (var address : held) {
+        for (var member : held.entrySet()) {
+            var address = member.getKey();
             var port = links.get(egressPort(address));
             if (port == null) {
                 lost.add(address);
@@ -214,9 +219,9 @@ public final class HostLinks implements AutoCloseable {
                 socket.execute(List.of(
                         Links.master(port.index(), bridge).tolerating(Errno.ENODEV),
                         Links.up(port.index()).tolerating(Errno.ENODEV)));
-                var member = member(address, bridge);
-                member.forEach(request -> request.tolerating(Errno.ENODEV, Errno.EINVAL));
-                socket.execute(member);
+                var entries = member(address, member.getValue(), bridge);
+                entries.forEach(request -> request.tolerating(Errno.ENODEV, Errno.EINVAL));
+                socket.execute(entries);
             }
         }
         portsConfigured = true;
@@ -306,11 +311,11 @@ public final class HostLinks implements AutoCloseable {
 
     /**
      * The kernel accepts our index for a container's end only if we also choose the index of the other end. This index
-     * is far above the kernel's own choices. The egress subnets of one namespace do not overlap, so the indexes do not
+     * is far above the kernel's own choices. The subnets of the bridges in one namespace do not overlap, so the indexes do not
      * collide.
      */
-    private static int egressIndex(Ipv4 address) {
-        return 0x40000000 | (address.bits() & 0x3fffffff);
+    static int indexOf(Ipv4 address) {
+        return FIRST_OWN_INDEX | (address.bits() & (FIRST_OWN_INDEX - 1));
     }
 
     private Optional<Integer> index(String name) {
@@ -321,7 +326,7 @@ public final class HostLinks implements AutoCloseable {
     }
 
     /** Lets the host itself call published ports at 127.0.0.1, and keeps it unreachable by link-local IPv6. */
-    private static void memberSettings(String link, boolean isNew) {
+    static void memberSettings(String link, boolean isNew) {
         Sysctl.write("ipv4/conf/" + link + "/route_localnet", 1);
         Sysctl.write("ipv4/conf/" + link + "/send_redirects", 0);
         if (isNew) {

@@ -5,8 +5,11 @@ import static dev.muster.net.link.NetlinkRequest.NLM_F_CREATE;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_EXCL;
 import static dev.muster.net.link.NetlinkRequest.NLM_F_REPLACE;
 
+import dev.muster.api.Ipv6Subnet;
 import dev.muster.net.plan.Mac;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** Requests about IPv6 addresses, neighbours and routes. Each is idempotent. */
 final class Ipv6Requests {
@@ -84,15 +87,27 @@ final class Ipv6Requests {
                 .tolerating(Errno.EADDRNOTAVAIL);
     }
 
-    /** The addresses of global scope, on all links. */
-    static List<byte[]> globalAddresses(NetlinkSocket socket) {
+    /** The addresses of global scope, on the links with these indexes. */
+    static List<byte[]> globalAddresses(NetlinkSocket socket, IntPredicate links) {
         var request = new NetlinkRequest("list IPv6 addresses", RTM_GETADDR, 0)
                 .address(0, 0)
                 .family(INET6);
         return socket.dump(request, IFADDRMSG).stream()
-                .filter(reply -> reply.byteAt(0) == INET6 && reply.byteAt(3) == 0)
+                .filter(reply -> reply.byteAt(0) == INET6 && reply.byteAt(3) == 0 && links.test(reply.intAt(4)))
                 .flatMap(reply -> reply.bytes(IFA_ADDRESS).stream())
                 .toList();
+    }
+
+    /** The link-local address that belongs to a hardware address (RFC 4291). Neighbour discovery needs one. */
+    static NetlinkRequest linkLocal(int index, Mac mac) {
+        var octets = mac.octets();
+        var address = ByteBuffer.allocate(Ipv6Subnet.ADDRESS_BYTES)
+                .putLong(0xfe80L << 48)
+                .put((byte) (octets[0] ^ 2))
+                .put(octets, 1, 2)
+                .putShort((short) 0xfffe)
+                .put(octets, 3, 3);
+        return address(index, address.array(), ADDRESS_BITS / 2);
     }
 
     static NetlinkRequest neighbour(int index, byte[] address, Mac mac) {
@@ -120,6 +135,15 @@ final class Ipv6Requests {
 
     static NetlinkRequest defaultRoute(int index, byte[] gateway, int table) {
         return route(index, 0, table).attribute(RTA_GATEWAY, gateway);
+    }
+
+    /** Sets the default route, or replaces it. */
+    static NetlinkRequest replaceDefaultRoute(int index, byte[] gateway) {
+        return new NetlinkRequest("set the IPv6 default route", RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE)
+                .route(0, MAIN_TABLE, RTPROT_STATIC, 0, RTN_UNICAST)
+                .family(INET6)
+                .attribute(RTA_OIF, index)
+                .attribute(RTA_GATEWAY, gateway);
     }
 
     static NetlinkRequest route(int index, byte[] prefix, int prefixBits, byte[] gateway) {

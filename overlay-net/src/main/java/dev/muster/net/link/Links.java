@@ -23,8 +23,10 @@ final class Links {
     private static final int IFLA_ADDRESS = 1;
     private static final int IFLA_IFNAME = 3;
     private static final int IFLA_MTU = 4;
+    private static final int IFLA_LINK = 5;
     private static final int IFLA_MASTER = 10;
     private static final int IFLA_LINKINFO = 18;
+    private static final int IFLA_GROUP = 27;
     private static final int IFLA_NET_NS_FD = 28;
     private static final int IFLA_INFO_KIND = 1;
     private static final int IFLA_INFO_DATA = 2;
@@ -42,6 +44,12 @@ final class Links {
 
     private static final int VETH_INFO_PEER = 1;
 
+    private static final int IFLA_MACVLAN_MODE = 1;
+    private static final int MACVLAN_MODE_PRIVATE = 1;
+    private static final int MACVLAN_MODE_VEPA = 2;
+    private static final int MACVLAN_MODE_BRIDGE = 4;
+    private static final int MACVLAN_MODE_PASSTHRU = 8;
+
     private Links() {}
 
     /** The current state of one link. */
@@ -51,6 +59,7 @@ final class Links {
             int mtu,
             boolean up,
             int master,
+            int group,
             Optional<Mac> mac,
             Optional<String> kind,
             Optional<Tunnel> tunnel) {}
@@ -69,6 +78,29 @@ final class Links {
                                         data -> data.attribute(IFLA_BR_FORWARD_DELAY, 0)
                                                 .attribute(IFLA_BR_STP_STATE, 0)
                                                 .attribute(IFLA_BR_MCAST_SNOOPING, false)));
+    }
+
+    /** Creates a bridge in a group of links, by which its creator finds it again. */
+    static NetlinkRequest bridgeInGroup(String name, int index, Mac mac, int mtu, int group) {
+        return bridge(name, index, mac, mtu).attribute(IFLA_GROUP, group);
+    }
+
+    /** Creates a container's link directly on a link of the host. */
+    static NetlinkRequest macvlan(Link parent, String mode, int mtu, PeerEnd container) {
+        int number = switch (mode) {
+            case "private" -> MACVLAN_MODE_PRIVATE;
+            case "vepa" -> MACVLAN_MODE_VEPA;
+            case "passthru" -> MACVLAN_MODE_PASSTHRU;
+            default -> MACVLAN_MODE_BRIDGE;
+        };
+        return created("create a macvlan link on " + parent.name(), container.name(), container.index(), mtu)
+                .attribute(IFLA_LINK, parent.index())
+                .attribute(IFLA_ADDRESS, container.mac().octets())
+                .attribute(IFLA_NET_NS_FD, container.namespace().fd())
+                .nested(
+                        IFLA_LINKINFO,
+                        info -> info.attribute(IFLA_INFO_KIND, "macvlan")
+                                .nested(IFLA_INFO_DATA, data -> data.attribute(IFLA_MACVLAN_MODE, number)));
     }
 
     /** Creates a VXLAN device in another namespace. Its socket stays in the namespace that receives the request. */
@@ -187,6 +219,7 @@ final class Links {
                     reply.number(IFLA_MTU).orElse(0),
                     (reply.intAt(8) & IFF_UP) != 0,
                     reply.number(IFLA_MASTER).orElse(0),
+                    reply.number(IFLA_GROUP).orElse(0),
                     reply.bytes(IFLA_ADDRESS).filter(Mac::isOurs).map(Mac::of),
                     reply.bytes(IFLA_LINKINFO).map(Links::kind),
                     reply.bytes(IFLA_LINKINFO).flatMap(Links::tunnel)));

@@ -37,10 +37,14 @@ final class Neighbours {
     record Forwarding(int port, Mac mac, boolean ofBridge, Optional<Ipv4> remote) {}
 
     static NetlinkRequest neighbour(int index, Ipv4 address) {
+        return neighbour(index, address, new Mac(address));
+    }
+
+    static NetlinkRequest neighbour(int index, Ipv4 address, Mac mac) {
         return new NetlinkRequest("add neighbour " + address + " to link " + index, RTM_NEWNEIGH, REPLACE)
                 .neighbour(INET, index, NUD_PERMANENT, 0)
                 .attribute(NDA_DST, address.octets())
-                .attribute(NDA_LLADDR, new Mac(address).octets());
+                .attribute(NDA_LLADDR, mac.octets());
     }
 
     static NetlinkRequest removeNeighbour(int index, Ipv4 address) {
@@ -51,10 +55,10 @@ final class Neighbours {
     }
 
     /** Forwards frames for this address to a port of the bridge. */
-    static NetlinkRequest atPort(int port, Ipv4 address) {
-        return new NetlinkRequest("forward " + address + " to port " + port, RTM_NEWNEIGH, REPLACE)
+    static NetlinkRequest atPort(int port, Mac mac) {
+        return new NetlinkRequest("forward " + mac + " to port " + port, RTM_NEWNEIGH, REPLACE)
                 .neighbour(BRIDGE, port, NUD_STATIC, NTF_MASTER)
-                .attribute(NDA_LLADDR, new Mac(address).octets());
+                .attribute(NDA_LLADDR, mac.octets());
     }
 
     /** Forwards frames for this address through the vxlan device to a remote host. */

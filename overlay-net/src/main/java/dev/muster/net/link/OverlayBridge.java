@@ -288,7 +288,7 @@ public final class OverlayBridge implements AutoCloseable {
     /** Restores the entries that {@link #plug} has made for a container that already has its port. */
     public void hold(Ipv4 address) {
         socket.execute(List.of(
-                Neighbours.atPort(port(address), address).tolerating(Errno.ENODEV),
+                Neighbours.atPort(port(address), new Mac(address)).tolerating(Errno.ENODEV),
                 Neighbours.removeFromHost(TUNNEL_INDEX, address),
                 Neighbours.neighbour(BRIDGE_INDEX, address)));
     }
@@ -327,7 +327,8 @@ public final class OverlayBridge implements AutoCloseable {
     /** Restores the bridge's entries for the host, which already has its port. */
     void holdHost() {
         var address = shape.nodeAddress.address();
-        socket.execute(List.of(Neighbours.atPort(HOST_INDEX, address), Neighbours.neighbour(BRIDGE_INDEX, address)));
+        socket.execute(
+                List.of(Neighbours.atPort(HOST_INDEX, new Mac(address)), Neighbours.neighbour(BRIDGE_INDEX, address)));
     }
 
     @Override

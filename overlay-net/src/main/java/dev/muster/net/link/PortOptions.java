@@ -1,7 +1,7 @@
 package dev.muster.net.link;
 
 /**
- * How a bridge treats one of its ports. No port of ours learns or floods: the bridge knows every address beforehand.
+ * How a bridge treats one of its ports. Only those of bridge networks learn and flood: the other bridges know every address beforehand.
  *
  * @param answersFor whether the bridge itself answers ARP queries that come from the port; the port gets no flooded
  *     frame either
@@ -26,6 +26,15 @@ record PortOptions(
 
     /** A container on the egress bridge that its neighbours, and it itself, reach through the host's translation. */
     static final PortOptions EGRESS_PUBLISHER = new PortOptions(false, false, true, false, false, false);
+
+    /**
+     * A container in a bridge network.
+     *
+     * @param hairpin lets it reach its own published ports
+     */
+    static PortOptions ofBridgeNetwork(boolean hairpin, boolean isolated) {
+        return new PortOptions(false, false, hairpin, isolated, true, true);
+    }
 
     private static final int IFLA_BRPORT_MODE = 4;
     private static final int IFLA_BRPORT_LEARNING = 8;

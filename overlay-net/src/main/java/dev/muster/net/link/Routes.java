@@ -35,13 +35,29 @@ final class Routes {
     /** A unicast route of the main table with the link that it leaves by; on-link: without a gateway. */
     record Route(Subnet destination, int link, boolean onLink) {}
 
-    static NetlinkRequest defaultRoute(Ipv4 gateway, int index) {
-        return defaultRoute(gateway, index, RT_TABLE_MAIN);
-    }
-
     static NetlinkRequest defaultRoute(Ipv4 gateway, int index, int table) {
         return new NetlinkRequest("add default route by " + gateway, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
                 .route(0, table, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
+                .attribute(RTA_GATEWAY, gateway.octets())
+                .attribute(RTA_OIF, index)
+                .tolerating(Errno.EEXIST);
+    }
+
+    /** Sets the default route, or replaces it. */
+    static NetlinkRequest replaceDefaultRoute(Ipv4 gateway, int index) {
+        return new NetlinkRequest(
+                        "set the default route to " + gateway,
+                        RTM_NEWROUTE,
+                        NLM_F_CREATE | NetlinkRequest.NLM_F_REPLACE)
+                .route(0, RT_TABLE_MAIN, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
+                .attribute(RTA_GATEWAY, gateway.octets())
+                .attribute(RTA_OIF, index);
+    }
+
+    static NetlinkRequest through(Ipv4 gateway, int index, Subnet subnet) {
+        return new NetlinkRequest("route " + subnet + " by " + gateway, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
+                .route(subnet.prefixBits(), RT_TABLE_MAIN, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
+                .attribute(RTA_DST, Ipv4.of(subnet.first()).octets())
                 .attribute(RTA_GATEWAY, gateway.octets())
                 .attribute(RTA_OIF, index)
                 .tolerating(Errno.EEXIST);

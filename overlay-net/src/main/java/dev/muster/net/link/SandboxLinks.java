@@ -1,13 +1,19 @@
 package dev.muster.net.link;
 
+import dev.muster.api.Ipv6Subnet;
+import dev.muster.api.Subnet;
+import dev.muster.net.plan.BridgeEndpoint;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Ipv6Addresses;
 import dev.muster.net.plan.Mac;
 import dev.muster.net.plan.Subnets;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A container's side of its network: loopback, addresses, routes. Made on a thread inside the container's namespace and
@@ -48,6 +54,26 @@ public final class SandboxLinks {
         return "eth" + position;
     }
 
+    /** One of the container's interfaces. */
+    public record Link(int position, int index) {
+        public static Link at(int position) {
+            return new Link(position, SandboxLinks.index(position));
+        }
+
+        /** A macvlan link needs an index that no link of the host has, so the index follows from the address. */
+        public static Link of(int position, BridgeEndpoint endpoint) {
+            int half = HostLinks.FIRST_OWN_INDEX / 2;
+            return new Link(position, half | (endpoint.address().address().bits() & (half - 1)));
+        }
+    }
+
+    /** The indexes of the links in the calling thread's namespace. */
+    public static Set<Integer> present() {
+        try (var socket = NetlinkSocket.open()) {
+            return Links.list(socket).stream().map(Links.Link::index).collect(Collectors.toSet());
+        }
+    }
+
     public SandboxLinks() {
         requests.add(Links.up(LOOPBACK_INDEX));
     }
@@ -71,13 +97,57 @@ public final class SandboxLinks {
         requests.add(Ipv6Requests.route(index(position), ipv6.prefix(), ipv6.prefixBits(), router));
     }
 
+    /** Gives a link in a bridge or macvlan network its addresses. */
+    public void addresses(Link link, BridgeEndpoint endpoint) {
+        var own = endpoint.address();
+        var name = name(link.position);
+        // Neighbours may remember another hardware address for the same address.
+        Sysctl.write("ipv4/conf/" + name + "/arp_notify", 1);
+        requests.add(Addresses.add(link.index, own));
+        requests.add(Links.up(link.index));
+        endpoint.network()
+                .subnets()
+                .others(own.address())
+                .forEach(subnet -> requests.add(Routes.direct(link.index, subnet, own.address())));
+        endpoint.address6().ifPresent(address -> {
+            Ipv6Requests.require(name);
+            Sysctl.write("ipv6/conf/" + name + "/ndisc_notify", 1);
+            requests.add(Ipv6Requests.linkLocal(link.index, endpoint.mac()));
+            requests.add(Ipv6Requests.address(
+                    link.index,
+                    Ipv6Subnet.octets(address),
+                    endpoint.network().subnet6().orElseThrow().prefixBits()));
+        });
+        for (var address : endpoint.attachment().getConfig().getLinkLocalAddressesList()) {
+            if (address.contains(":")) {
+                Ipv6Requests.require(name);
+                requests.add(Ipv6Requests.address(
+                        link.index, InetAddress.ofLiteral(address).getAddress(), Ipv6Requests.ADDRESS_BITS / 2));
+            } else {
+                requests.add(Addresses.add(link.index, InterfaceAddress.parse(address + "/16")));
+            }
+        }
+    }
+
     /** Removes a link, together with its other end, its addresses and its routes. */
     public void remove(int position) {
         requests.add(Links.delete(name(position)));
     }
 
-    public void defaultRoute(int position, Ipv4 gateway) {
-        requests.add(Routes.defaultRoute(gateway, index(position)));
+    public void defaultRoute(Link link, Ipv4 gateway) {
+        requests.add(Routes.replaceDefaultRoute(gateway, link.index));
+    }
+
+    public void defaultRoute(Link link, BigInteger gateway) {
+        requests.add(Ipv6Requests.replaceDefaultRoute(link.index, Ipv6Subnet.octets(gateway)));
+    }
+
+    /** Sends the packets for the link's own subnet to the gateway too. The routes to its two halves take precedence. */
+    public void allThroughGateway(Link link, InterfaceAddress gateway) {
+        var subnet = gateway.subnet();
+        for (long address : List.of(subnet.first(), subnet.last())) {
+            requests.add(Routes.through(gateway.address(), link.index, new Subnet(address, subnet.prefixBits() + 1)));
+        }
     }
 
     /**
@@ -90,11 +160,26 @@ public final class SandboxLinks {
     }
 
     /** Lets the container answer clients that come over IPv6 by this link. */
-    public void answerIpv6(int position, InterfaceAddress address, Ipv4 gateway, int table) {
-        if (Ipv6Requests.enable(name(position))) {
-            requests.add(DerivedIpv6Requests.address(index(position), address));
-            requests.addAll(DerivedIpv6Requests.replyRoute(index(position), address.address(), gateway, table));
+    public void answerIpv6(Link link, InterfaceAddress address, Ipv4 gateway, int table) {
+        if (deriveIpv6(link, address, gateway)) {
+            requests.addAll(DerivedIpv6Requests.replyRoute(link.index, address.address(), gateway, table));
         }
+    }
+
+    /** Lets the container reach the outside over IPv6 by this link. */
+    public void reachIpv6(Link link, InterfaceAddress address, Ipv4 gateway) {
+        if (deriveIpv6(link, address, gateway)) {
+            requests.add(Ipv6Requests.replaceDefaultRoute(link.index, DerivedIpv6Requests.derived(gateway)));
+        }
+    }
+
+    private boolean deriveIpv6(Link link, InterfaceAddress address, Ipv4 gateway) {
+        boolean possible = Ipv6Requests.enable(name(link.position));
+        if (possible) {
+            requests.add(DerivedIpv6Requests.address(link.index, address));
+            requests.add(DerivedIpv6Requests.neighbour(link.index, gateway, new Mac(gateway)));
+        }
+        return possible;
     }
 
     public void execute() {

@@ -1,6 +1,7 @@
 package dev.muster.net.plan;
 
 import dev.muster.api.DualStack;
+import dev.muster.api.Subnet;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -8,7 +9,7 @@ import java.util.Optional;
 
 /**
  * The IPv6 address that is derived from a link's IPv4 address, so it needs no allocation. It is used only between a
- * host and the containers behind its published ports, and never appears outside.
+ * host and its containers, and never appears outside.
  */
 public record DerivedIpv6(Ipv4 address) {
     /** A unique local prefix (RFC 4193). */
@@ -24,6 +25,11 @@ public record DerivedIpv6(Ipv4 address) {
         return octets.length == PREFIX_OCTETS.length && Arrays.equals(octets, 0, OWN_PART, PREFIX_OCTETS, 0, OWN_PART)
                 ? Optional.of(new DerivedIpv6(new Ipv4(ByteBuffer.wrap(octets).getInt(OWN_PART))))
                 : Optional.empty();
+    }
+
+    /** The subnet of the addresses that are derived from those of this one. */
+    public static String text(Subnet subnet) {
+        return new DerivedIpv6(Ipv4.of(subnet.first())) + "/" + (PREFIX_BITS + subnet.prefixBits());
     }
 
     public byte[] octets() {

@@ -3,13 +3,17 @@ package dev.muster.net.plan;
 import dev.muster.api.Subnet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Which egress subnets go together with the routes of a host. Pure. */
+/** Which subnets of local bridges go together with the routes of a host. Pure. */
 public record HostRoutes(List<Route> routes) {
     /** Wider routes stand for the default route: OpenVPN adds 0.0.0.0/1 and 128.0.0.0/1. */
     private static final int WIDEST_PREFIX = 8;
+
+    /** Room for 4,000 containers in each of more than 200 networks. */
+    private static final int NETWORK_BITS = 20;
 
     /** A route; on-link: its destination is reached without a gateway. */
     public record Route(Subnet destination, boolean onLink) {}
@@ -41,12 +45,36 @@ public record HostRoutes(List<Route> routes) {
                         && route.destination().prefixBits() >= subnet.prefixBits());
     }
 
-    /** The first subnet that no route overlaps, or else the first that only wider routes overlap. */
+    /** The same routes, and those to more networks of this host. */
+    public HostRoutes plus(List<Subnet> more) {
+        return new HostRoutes(Stream.concat(routes.stream(), more.stream().map(subnet -> new Route(subnet, true)))
+                .toList());
+    }
+
+    /** A subnet for the egress bridge. */
     public Optional<Subnet> choose() {
-        return candidates()
+        return choose(HostRoutes::candidates);
+    }
+
+    /**
+     * A subnet for a bridge network.
+     *
+     * @param pools empty: the private subnets, in parts of /20
+     */
+    public Optional<Subnet> choose(List<AddressPool> pools) {
+        var all = pools.isEmpty()
+                ? candidates().map(base -> new AddressPool(base, NETWORK_BITS)).toList()
+                : pools;
+        return choose(() -> all.stream().flatMap(AddressPool::subnets));
+    }
+
+    /** The first subnet that no route overlaps, or else the first that only wider routes overlap. */
+    private Optional<Subnet> choose(Supplier<Stream<Subnet>> candidates) {
+        return candidates
+                .get()
                 .filter(subnet -> overlap(subnet).isEmpty())
                 .findFirst()
-                .or(() -> candidates().filter(this::allows).findFirst());
+                .or(() -> candidates.get().filter(this::allows).findFirst());
     }
 
     /** Private subnets outside of 10.0.0.0/8, where the overlay networks are. Home networks begin at 192.168.0.0. */

@@ -3,10 +3,19 @@ package dev.muster.net.plan;
 import dev.muster.api.DualStack;
 import dev.muster.api.Ipv6Subnet;
 import java.math.BigInteger;
+import java.util.Map;
 import java.util.Optional;
 
-/** The IPv6 addresses of a network, in the forms that the kernel and the resolver need. Tables name each by its IPv4 address. */
-public record Ipv6Addresses(DualStack stack) {
+/**
+ * The IPv6 addresses of a network, in the forms that the kernel and the resolver need. Tables name each by its IPv4 address.
+ *
+ * @param chosen the addresses that are not derived, as in bridge networks
+ */
+public record Ipv6Addresses(DualStack stack, Map<Ipv4, BigInteger> chosen) {
+    public Ipv6Addresses(DualStack stack) {
+        this(stack, Map.of());
+    }
+
     public int prefixBits() {
         return stack.subnet().prefixBits();
     }
@@ -32,11 +41,17 @@ public record Ipv6Addresses(DualStack stack) {
 
     /** Empty if no IPv4 address of the network belongs to this one. */
     public Optional<Ipv4> ipv4(byte[] octets) {
-        return stack.ipv4(new BigInteger(1, octets)).map(Ipv4::of);
+        var number = new BigInteger(1, octets);
+        return chosen.isEmpty()
+                ? stack.ipv4(number).map(Ipv4::of)
+                : chosen.keySet().stream()
+                        .filter(address -> number.equals(chosen.get(address)))
+                        .findFirst();
     }
 
     private BigInteger number(Ipv4 address) {
-        return stack.ipv6(address.number())
+        return Optional.ofNullable(chosen.get(address))
+                .or(() -> stack.ipv6(address.number()))
                 .orElseThrow(() -> new IllegalArgumentException(address + " is not in the subnets " + stack.ipv4()));
     }
 }

@@ -1,21 +1,38 @@
 package dev.muster.net.plan;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+
 /**
- * The hardware address that is derived from an interface's IPv4 address, so it needs no lookup. 02 means "locally
- * administered" (IEEE 802), and 42 is Docker's choice.
+ * A hardware address. Unless a user chooses one, it is derived from the interface's IPv4 address, so it needs no lookup.
  */
-public record Mac(Ipv4 address) {
+public record Mac(long bits) {
     private static final int LENGTH = 6;
 
-    public byte[] octets() {
-        byte[] octets = new byte[LENGTH];
-        octets[0] = 0x02;
-        octets[1] = 0x42;
-        System.arraycopy(address.octets(), 0, octets, 2, 4);
-        return octets;
+    /** 02 means "locally administered" (IEEE 802), and 42 is Docker's choice. */
+    private static final long DERIVED = 0x0242L << Integer.SIZE;
+
+    public Mac(Ipv4 address) {
+        this(DERIVED | address.number());
     }
 
-    /** Whether a hardware address is derived from an IPv4 address in this way. */
+    /** The address in the form {@code 02:42:0a:00:01:05}, or the derived one if the text is empty. */
+    public static Mac chosen(String text, Ipv4 address) {
+        return text.isEmpty() ? new Mac(address) : new Mac(HexFormat.fromHexDigitsToLong(text.replace(":", "")));
+    }
+
+    /** The address from which this one is derived. */
+    public Ipv4 address() {
+        return Ipv4.of(bits);
+    }
+
+    public byte[] octets() {
+        return Arrays.copyOfRange(
+                ByteBuffer.allocate(Long.BYTES).putLong(bits).array(), Long.BYTES - LENGTH, Long.BYTES);
+    }
+
+    /** Whether a hardware address is derived from an IPv4 address. */
     public static boolean isOurs(byte[] octets) {
         return octets.length == LENGTH && octets[0] == 0x02 && octets[1] == 0x42;
     }
@@ -29,8 +46,6 @@ public record Mac(Ipv4 address) {
 
     @Override
     public String toString() {
-        int bits = address.bits();
-        return String.format(
-                "02:42:%02x:%02x:%02x:%02x", bits >>> 24, bits >>> 16 & 0xff, bits >>> 8 & 0xff, bits & 0xff);
+        return HexFormat.ofDelimiter(":").formatHex(octets());
     }
 }

@@ -46,6 +46,7 @@ final class ResolutionTest {
                 Path.of("/nowhere"),
                 List.of(networks),
                 Map.of("me", List.of(Ipv4.parse("10.0.1.9"))),
+                Map.of("alias", "web"),
                 forwards,
                 completes,
                 List.of());

@@ -68,8 +68,8 @@ final class StackNamesTest {
                 .forEach((id, tables) -> names.put(id, NetworkNames.of(tables)));
         var query = DnsMessage.parse(ByteBuffer.wrap(DnsClient.query(name, DnsClient.A, 0)))
                 .orElseThrow();
-        var view =
-                new SandboxView(asker, Path.of("/nowhere"), List.of("net1", "net2"), Map.of(), true, false, List.of());
+        var view = new SandboxView(
+                asker, Path.of("/nowhere"), List.of("net1", "net2"), Map.of(), Map.of(), true, false, List.of());
         return ((Resolution.Addresses) Resolution.of(query, view, names))
                 .addresses().stream().map(Ipv4::toString).toList();
     }

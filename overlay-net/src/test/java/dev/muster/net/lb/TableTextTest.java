@@ -88,6 +88,7 @@ final class TableTextTest {
                 mesh,
                 new TreeMap<>(hostPorts),
                 Map.of(),
+                Set.of(),
                 Set.of());
     }
 
@@ -145,7 +146,8 @@ final class TableTextTest {
                 Map.of(),
                 Set.of(
                         new HostTable.Target(Ipv4.parse("10.88.0.3"), 9377),
-                        new HostTable.Target(Ipv4.parse("10.88.0.2"), 9377)));
+                        new HostTable.Target(Ipv4.parse("10.88.0.2"), 9377)),
+                Set.of());
         assertThat(HostTable.changes("muster-mu", open, closed))
                 .isEqualTo("add element ip muster-mu closed { 10.88.0.2 . 9377, 10.88.0.3 . 9377 }\n");
         assertThat(HostTable.changes("muster-mu", closed, open))

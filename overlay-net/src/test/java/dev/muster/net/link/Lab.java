@@ -99,7 +99,7 @@ public final class Lab implements AutoCloseable {
                         Links.up(1),
                         Links.up(HOST_LINK),
                         Addresses.add(HOST_LINK, new InterfaceAddress(ip, 24)),
-                        Routes.defaultRoute(Ipv4.parse(GATEWAY), HOST_LINK)));
+                        Routes.replaceDefaultRoute(Ipv4.parse(GATEWAY), HOST_LINK)));
             }
             return true;
         });

@@ -1,5 +1,7 @@
 package dev.muster.api;
 
+import java.util.Optional;
+
 /** The features that a network's spec requires of nodes and managers. Pure. */
 public final class NetworkFeatures {
     /** The lowest feature level of agents that support encryption and several subnets. */
@@ -7,6 +9,12 @@ public final class NetworkFeatures {
 
     /** The lowest feature level of agents that support IPv6 in networks. */
     public static final int IPV6_AGENT_LEVEL = 4;
+
+    /** The lowest feature level of agents that run tasks in macvlan networks. */
+    private static final int MACVLAN_AGENT_LEVEL = 7;
+
+    /** The driver option that chooses the VXLAN identifier. Docker has one for each subnet; the first applies. */
+    public static final String VNI = "com.docker.network.driver.overlay.vxlanid_list";
 
     /** The driver option that asks for encryption. As in Docker, it does so with any value. */
     public static final String ENCRYPTED = "encrypted";
@@ -20,8 +28,16 @@ public final class NetworkFeatures {
         return spec.getDriver().containsOptions(ENCRYPTED);
     }
 
+    public static Optional<Integer> vni(NetworkSpec spec) {
+        return Optional.ofNullable(spec.getDriver().getOptionsMap().get(VNI))
+                .map(list -> Integer.valueOf(list.split(",", 2)[0]));
+    }
+
     /** The lowest feature level of agents that can join the network. */
     public static int agentLevel(NetworkSpec spec) {
+        if (NetworkDriver.MACVLAN.drives(spec)) {
+            return MACVLAN_AGENT_LEVEL;
+        }
         if (spec.getIpv6()) {
             return IPV6_AGENT_LEVEL;
         }

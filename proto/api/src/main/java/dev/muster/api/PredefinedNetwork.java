@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** The networks that every host has. Their ids are the same on all hosts, so they need not be distributed. */
 public enum PredefinedNetwork {
-    /** A route to the outside through the host. Other containers cannot be reached on it. */
+    /** A route to the outside through the host. Other containers are reached on it only through links. */
     BRIDGE("bridge", "bridge"),
     /** The host's own interfaces. */
     HOST("host", "host"),
@@ -57,7 +57,7 @@ public enum PredefinedNetwork {
             return Optional.of("network " + word + " cannot be combined with other networks");
         }
         if (config.getAliasesCount() > 0) {
-            return Optional.of("network " + word + " has no names: aliases are for overlay networks");
+            return Optional.of("network " + word + " has no names: aliases are for the networks that you create");
         }
         return container.getSysctlsMap().keySet().stream()
                 .filter(key -> this == HOST && key.startsWith("net."))

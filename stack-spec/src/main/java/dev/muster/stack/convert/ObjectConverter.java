@@ -49,7 +49,12 @@ final class ObjectConverter {
             driver.setName(other.text());
             if (!other.text().equals(OVERLAY)) {
                 String message = "network " + name + ": services cannot use a " + other.text() + " network";
-                problems.add(other.at(), message, "they need an overlay network: leave the driver line out");
+                problems.add(
+                        other.at(),
+                        message,
+                        other.text().equals("macvlan")
+                                ? "create it with 'network create --scope swarm', and name it with external: true"
+                                : "they need an overlay network: leave the driver line out");
             }
         });
         network.setDriver(driver.putAllOptions(Namespace.texts(entry.mapping("driver_opts"))));

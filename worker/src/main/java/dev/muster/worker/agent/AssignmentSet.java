@@ -9,6 +9,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.Ids;
 import dev.muster.api.NetworkAssignment;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkEndpoint;
 import dev.muster.api.NetworkPeer;
 import dev.muster.api.NetworkService;
@@ -102,7 +103,7 @@ record AssignmentSet(
         }
     }
 
-    /** The tables that the overlay must apply. The node's local networks (host, bridge) are left out. */
+    /** The tables that the overlay must apply. Networks of other drivers are left out. */
     OverlayTables tables() {
         var overlays = new TreeMap<>(networks);
         overlays.values().removeIf(assignment -> !isOverlay(assignment));
@@ -110,8 +111,7 @@ record AssignmentSet(
     }
 
     private static boolean isOverlay(NetworkAssignment assignment) {
-        var driver = assignment.getNetwork().getSpec().getDriver().getName();
-        return driver.isEmpty() || driver.equals("overlay");
+        return NetworkDriver.OVERLAY.drives(assignment.getNetwork().getSpec());
     }
 
     /** Whether both sets agree in everything that tasks need. */

@@ -184,7 +184,7 @@ public final class Standalone {
             work().release();
             throw e;
         }
-        work().keepAttachments();
+        work().networks().keepAttachments();
         work().events().started();
         watchHealth();
     }
@@ -285,7 +285,7 @@ public final class Standalone {
             if (!state.removed()) {
                 boolean withVolumes = volumes || now().getSpec().getAutoRemove();
                 work().steps().erase(name -> withVolumes && all.isLastUser(name));
-                parts.records().delete(now().getKey());
+                parts.records().delete(now());
                 state = state.asRemoved();
                 all.forget(this);
                 work().events().publish("destroy");

@@ -2,7 +2,6 @@ package dev.muster.worker.container;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.NetworkAttachmentConfig;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.NameRules;
@@ -67,10 +66,11 @@ public record StandaloneChanges(Standalone container) {
                         throw ContainerFailure.invalid(problem);
                     });
             StandaloneRules.check(spec.build());
+            container.work().networks().check(network);
             try {
-                apply(runs() ? next.addPlaces(container.work().join(network)) : next);
+                apply(runs() ? next.addPlaces(container.work().networks().join(network)) : next);
             } finally {
-                container.work().keepAttachments();
+                container.work().networks().keepAttachments();
             }
             if (runs()) {
                 container
@@ -95,7 +95,7 @@ public record StandaloneChanges(Standalone container) {
             }
             next.getSpecBuilder().removeNetworks(position);
             apply(runs() ? next.removePlaces(position) : next);
-            container.work().keepAttachments();
+            container.work().networks().keepAttachments();
             if (runs()) {
                 events.network("disconnect", before.getPlaces(position));
             }
@@ -107,7 +107,10 @@ public record StandaloneChanges(Standalone container) {
             if (!StandaloneRules.hasOwnNetwork(next.getSpec())) {
                 throw ContainerFailure.conflict("a container cannot enter network host or none while it runs");
             }
-            new StandaloneWork(container.work().parts(), next.build()).steps().relink();
+            var ports = new StandaloneWork(container.work().parts(), next.build())
+                    .steps()
+                    .relink();
+            next.getStatusBuilder().clearHostPorts().addAllHostPorts(ports);
         }
         container.save(next);
     }
@@ -120,8 +123,8 @@ public record StandaloneChanges(Standalone container) {
     private OptionalInt position(String reference, Set<String> given) {
         var assigned = container.work().assigned();
         var names = new HashSet<>(given);
-        names.add(PredefinedNetwork.of(reference).map(PredefinedNetwork::id).orElse(reference));
-        for (var known : assigned.networks().values()) {
+        names.add(container.work().networks().id(reference));
+        for (var known : container.work().parts().node().networks().assigned().values()) {
             var both = List.of(
                     known.getNetwork().getId(),
                     known.getNetwork().getSpec().getAnnotations().getName());

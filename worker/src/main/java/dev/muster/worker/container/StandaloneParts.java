@@ -1,14 +1,22 @@
 package dev.muster.worker.container;
 
-import dev.muster.worker.journal.StandaloneRecords;
+import dev.muster.api.StandaloneContainer;
+import dev.muster.worker.journal.Records;
 import dev.muster.worker.log.LogSpool;
 import dev.muster.worker.runtime.containerd.KeptContainers;
 import dev.muster.worker.task.NodeServices;
+import java.util.function.BooleanSupplier;
 
 /**
  * The dependencies of stand-alone containers.
  *
  * @param needNetwork sets up the node's egress network, even if the node is in no cluster
+ * @param inCluster tells whether the node has managers that may know a network
  */
 public record StandaloneParts(
-        NodeServices node, KeptContainers kept, LogSpool logs, StandaloneRecords records, Runnable needNetwork) {}
+        NodeServices node,
+        KeptContainers kept,
+        LogSpool logs,
+        Records<StandaloneContainer> records,
+        Runnable needNetwork,
+        BooleanSupplier inCluster) {}

@@ -45,11 +45,6 @@ final class StandaloneRules {
                 "invalid tmpfs: destination can't be '/'");
         PredefinedNetwork.problem(spec.getNetworksList(), spec.getContainer())
                 .ifPresent(problem -> require(false, problem));
-        for (var network : spec.getNetworksList()) {
-            require(
-                    network.getDriverOptsCount() == 0,
-                    "network " + network.getTarget() + ": containers do not support driver options");
-        }
         for (var port : spec.getPortsList()) {
             require(hasOwnNetwork(spec), "a container in network host or none cannot publish ports: leave them out");
             PortAddresses.problem(port.getHostIp()).ifPresent(problem -> require(false, problem));

@@ -1,9 +1,7 @@
 package dev.muster.worker.container;
 
-import dev.muster.api.ContainerAttachment;
 import dev.muster.api.Mount;
 import dev.muster.api.NetworkAttachment;
-import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.api.ServiceRevision;
@@ -26,8 +24,6 @@ import dev.muster.worker.task.ContainerEvents;
 import dev.muster.worker.task.StandaloneSteps;
 import dev.muster.worker.task.TaskNames;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,12 +42,14 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     AssignedTask assigned() {
         var spec = now.getSpec();
         var task = Task.newBuilder().setId(now.getKey()).setServiceName(spec.getName());
-        if (now.getPlacesCount() > 0) {
-            task.addAllNetworks(now.getPlacesList());
-        } else {
-            spec.getNetworksList().forEach(config -> task.addNetworks(wanted(config)));
-        }
+        var places = networks().places();
+        task.addAllNetworks(places);
         var revision = ServiceRevision.newBuilder();
+        for (int i = 0; i < Math.min(places.size(), spec.getNetworksCount()); i++) {
+            revision.getTaskBuilder()
+                    .addNetworks(spec.getNetworks(i).toBuilder()
+                            .setTarget(places.get(i).getNetworkId()));
+        }
         revision.getTaskBuilder()
                 .setContainer(now.getContainer())
                 .setLogDriver(spec.getLogDriver())
@@ -66,17 +64,12 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
                 Optional.of(revision.build()),
                 Map.of(),
                 Map.of(),
-                parts.node().networks().assigned(),
+                networks().known(places),
                 spec.getLogDriver());
     }
 
-    private static NetworkAttachment wanted(NetworkAttachmentConfig config) {
-        return NetworkAttachment.newBuilder()
-                .setNetworkId(PredefinedNetwork.of(config.getTarget())
-                        .map(PredefinedNetwork::id)
-                        .orElse(config.getTarget()))
-                .addAllAliases(config.getAliasesList())
-                .build();
+    StandaloneNetworks networks() {
+        return new StandaloneNetworks(parts, now);
     }
 
     /** A summary like the runtime's, for a stopped container, which the runtime does not keep. */
@@ -127,7 +120,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
         }
         var next = now.toBuilder();
         for (var config : now.getSpec().getNetworksList()) {
-            next.addPlaces(join(config));
+            next.addPlaces(networks().join(config));
         }
         var ports = new StandaloneWork(parts, next.build())
                 .steps()
@@ -139,55 +132,9 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
         return next.setStatus(TaskStatus.newBuilder().addAllHostPorts(ports)).build();
     }
 
-    /** Attaches the container to a network. For an overlay, the managers provide the attachment. */
-    NetworkAttachment join(NetworkAttachmentConfig config) throws InterruptedException {
-        var place = wanted(config);
-        return isOverlay(place)
-                ? parts.node().networks().join(request(place)).toBuilder()
-                        .clearAliases()
-                        .addAllAliases(place.getAliasesList())
-                        .build()
-                : place;
-    }
-
-    static boolean isOverlay(NetworkAttachment place) {
-        return PredefinedNetwork.of(place.getNetworkId()).isEmpty();
-    }
-
-    private String run() {
-        return now.getKey() + "-" + now.getRuns();
-    }
-
-    private ContainerAttachment request(NetworkAttachment place) {
-        var names = new LinkedHashSet<>(List.of(
-                now.getSpec().getName(),
-                TaskNames.shortId(id()),
-                now.getContainer().getHostname()));
-        names.addAll(place.getAliasesList());
-        return ContainerAttachment.newBuilder()
-                .setRun(run())
-                .setPlace(NetworkAttachment.newBuilder()
-                        .setNetworkId(place.getNetworkId())
-                        .addAllAliases(names))
-                .build();
-    }
-
-    /** Asks the managers to keep the recorded attachments and no others. */
-    void keepAttachments() {
-        parts.node()
-                .networks()
-                .attachments()
-                .set(
-                        run(),
-                        now.getPlacesList().stream()
-                                .filter(StandaloneWork::isOverlay)
-                                .map(this::request)
-                                .toList());
-    }
-
     /** Registers the resources of a run that an earlier process has started. */
     void adopt() {
-        keepAttachments();
+        networks().keepAttachments();
         steps().volumes().forEach(name -> parts.node().volumes().adopt(now.getKey(), name));
         if (StandaloneRules.hasOwnNetwork(now.getSpec())) {
             parts.needNetwork().run();
@@ -222,7 +169,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     void release() {
         parts.kept().release(id());
         steps().release();
-        parts.node().networks().attachments().set(run(), List.of());
+        networks().release();
     }
 
     /**

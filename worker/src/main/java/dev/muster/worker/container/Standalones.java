@@ -68,6 +68,10 @@ public final class Standalones implements AutoCloseable {
         all().forEach(Standalone::begin);
     }
 
+    StandaloneParts parts() {
+        return parts;
+    }
+
     public Collection<Standalone> all() {
         return List.copyOf(byKey.values());
     }
@@ -101,7 +105,9 @@ public final class Standalones implements AutoCloseable {
                 .setContainer(container)
                 .setImage(image.name())
                 .setCreatedAt(Timestamps.of(parts.node().clock().instant()));
-        made.setContainer(new StandaloneWork(parts, made.build()).steps().completed(image));
+        var work = new StandaloneWork(parts, made.build());
+        spec.getNetworksList().forEach(work.networks()::check);
+        made.setContainer(work.steps().completed(image));
         var one = new Standalone(parts, this, made.build());
         claim(spec.getName());
         try (var _ = one.lockExisting()) {
@@ -171,7 +177,10 @@ public final class Standalones implements AutoCloseable {
             } finally {
                 names.remove(one.now().getSpec().getName().equals(old) ? bare(name) : old);
             }
-            one.work().keepAttachments();
+            one.work().networks().keepAttachments();
+            if (one.now().getPhase() == Phase.RUNNING) {
+                one.work().steps().relink();
+            }
             one.work().events().publish("rename", Map.of("oldName", "/" + old));
         }
     }
@@ -204,7 +213,8 @@ public final class Standalones implements AutoCloseable {
      */
     public boolean leaveCluster() {
         each(
-                one -> one.work().assigned().task().getNetworksList().stream().anyMatch(StandaloneWork::isOverlay),
+                one -> one.work().assigned().task().getNetworksList().stream()
+                        .anyMatch(one.work().networks()::isOverlay),
                 one -> one.stop(StopOrder.USUAL));
         return all().stream().anyMatch(one -> one.now().getPhase() != Phase.RESTING);
     }

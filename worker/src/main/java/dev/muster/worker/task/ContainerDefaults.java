@@ -5,10 +5,19 @@ import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
 import dev.muster.api.Ulimit;
+import dev.muster.net.plan.AddressPool;
 import java.util.List;
 
-/** The operator's defaults for containers on this node. Pure. */
-public record ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns) {
+/**
+ * The operator's defaults for containers on this node. Pure.
+ *
+ * @param addressPools the subnets for bridge networks; empty: private ones
+ */
+public record ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns, List<AddressPool> addressPools) {
+
+    public ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns) {
+        this(logDriver, ulimits, dns, List.of());
+    }
 
     public ContainerDefaults {
         ulimits = List.copyOf(ulimits);

@@ -1,5 +1,7 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
@@ -8,9 +10,11 @@ import dev.muster.net.OverlayTables;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
+import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -28,8 +32,18 @@ public record OverlayNetwork(Overlay overlay) implements SandboxNetwork {
     }
 
     @Override
-    public void relink(SandboxSpec spec) {
-        overlay.relink(spec);
+    public Optional<Sandbox> relink(SandboxSpec spec) {
+        return overlay.relink(spec);
+    }
+
+    @Override
+    public void define(List<Network> local) {
+        overlay.define(local);
+    }
+
+    @Override
+    public HostRoutes routes() {
+        return overlay.routes();
     }
 
     @Override
@@ -48,8 +62,8 @@ public record OverlayNetwork(Overlay overlay) implements SandboxNetwork {
     }
 
     @Override
-    public Optional<InterfaceAddress> egressAddress(String id) {
-        return overlay.egressAddress(id);
+    public Map<String, NetworkAttachment> addresses(String id) {
+        return overlay.addresses(id);
     }
 
     @Override

@@ -93,7 +93,7 @@ final class Preparation {
         var injected = InjectedFiles.of(assigned, templates, expanded);
         hostname = hostname(templates, expanded);
         heldPorts = HeldPorts.of(node, assigned);
-        networkPlan = SandboxPlan.of(assigned, node.defaults().withDns(expanded), hostname, heldPorts);
+        networkPlan = SandboxPlan.of(node, assigned, expanded, hostname, heldPorts);
         if (networkPlan instanceof SandboxPlan.Host && expanded.getHostname().isEmpty()) {
             hostname = node.facts().hostname();
         }
@@ -116,7 +116,7 @@ final class Preparation {
         logUri = log;
         hostname = complete.getHostname();
         mounts = new TaskMounts(node).resolve(taskId, complete, present);
-        networkPlan = SandboxPlan.of(assigned, node.defaults().withDns(complete), hostname);
+        networkPlan = SandboxPlan.of(node, assigned, complete, hostname, List.of());
         network(networkPlan);
     }
 

@@ -1,5 +1,7 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
@@ -7,9 +9,11 @@ import dev.muster.net.OverlayTables;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
+import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -27,7 +31,12 @@ public interface SandboxNetwork extends AutoCloseable {
     Sandbox attach(SandboxSpec spec);
 
     /** Moves an attached container to the spec's networks. Connections in the networks that it keeps stay open. */
-    void relink(SandboxSpec spec);
+    Optional<Sandbox> relink(SandboxSpec spec);
+
+    /** Sets all bridge and macvlan networks of this host. Fails if a new one cannot be made, or one that goes is in use. */
+    void define(List<Network> local);
+
+    HostRoutes routes();
 
     /** Removes a container's network; does nothing if it has none. */
     void detach(String id);
@@ -37,8 +46,8 @@ public interface SandboxNetwork extends AutoCloseable {
     /** The host's address in the network through which containers reach the outside. */
     InterfaceAddress egressGateway();
 
-    /** A container's address in that network; empty if it has none. */
-    Optional<InterfaceAddress> egressAddress(String id);
+    /** A container's addresses in the networks of this host, by their ids. */
+    Map<String, NetworkAttachment> addresses(String id);
 
     /** The network's description for managers and users. */
     NodeNetwork describe();

@@ -1,15 +1,17 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.LocalAttachments;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.net.SandboxSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which network a task's container gets. Pure. */
+/** Which network a task's container gets. */
 sealed interface SandboxPlan {
 
     /** The container's own network. */
@@ -21,12 +23,27 @@ sealed interface SandboxPlan {
     /** Only a loopback interface. */
     record None() implements SandboxPlan {}
 
-    static SandboxPlan of(AssignedTask assigned, ContainerSpec effective, String hostname) {
-        return of(assigned, effective, hostname, List.of());
+    static SandboxPlan of(
+            NodeServices node,
+            AssignedTask assigned,
+            ContainerSpec effective,
+            String hostname,
+            List<PortConfig> without) {
+        return of(
+                assigned,
+                node.defaults().withDns(effective),
+                hostname,
+                without,
+                node.networks().local().of(assigned));
     }
 
-    /** The same plan without these host ports. */
-    static SandboxPlan of(AssignedTask assigned, ContainerSpec effective, String hostname, List<PortConfig> without) {
+    /** @param without host ports that it does not get yet */
+    static SandboxPlan of(
+            AssignedTask assigned,
+            ContainerSpec effective,
+            String hostname,
+            List<PortConfig> without,
+            LocalAttachments local) {
         var attachments = new ArrayList<NetworkAttachment>();
         boolean egress = assigned.task().getNetworksCount() == 0 && !TaskNames.isStandalone(assigned.task());
         for (var attachment : assigned.task().getNetworksList()) {
@@ -40,13 +57,13 @@ sealed interface SandboxPlan {
                     return new None();
                 }
                 // The node's egress network is the equivalent of Docker's bridge.
-                case "bridge" -> egress = true;
+                case "bridge", "macvlan" -> egress |= PredefinedNetwork.is(network);
                 // If an overlay is not known yet, the task waits for it.
                 case "", "overlay" -> attachments.add(withAddress(attachment));
                 default ->
                     throw TaskFailure.fatal("network driver \"" + driver + "\" of network "
                             + network.getSpec().getAnnotations().getName()
-                            + " is not supported: overlay, host, bridge and none are");
+                            + " is not supported: overlay, macvlan, bridge, host and none are");
             }
         }
         var dns = effective.getDns();
@@ -60,7 +77,8 @@ sealed interface SandboxPlan {
                 dns.getNameserversList(),
                 dns.getSearchList(),
                 dns.getOptionsList(),
-                egress));
+                egress,
+                local));
     }
 
     private static NetworkAttachment withAddress(NetworkAttachment attachment) {

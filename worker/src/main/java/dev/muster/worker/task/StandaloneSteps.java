@@ -4,6 +4,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.net.Sandbox;
 import dev.muster.worker.log.ship.LogOrigin;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -61,15 +62,13 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
         }
     }
 
-    /** Attaches the running container to its current set of networks. */
-    public void relink() {
-        if (SandboxPlan.of(
-                        assigned,
-                        node.defaults().withDns(assigned.container()),
-                        assigned.container().getHostname())
-                instanceof SandboxPlan.Own own) {
-            node.networks().relink(own.spec());
-        }
+    /** Attaches the running container to its current set of networks, with its current names. Returns its ports as bound. */
+    public List<PortConfig> relink() {
+        var container = assigned.container();
+        return SandboxPlan.of(node, assigned, container, container.getHostname(), List.of())
+                        instanceof SandboxPlan.Own own
+                ? node.networks().relink(own.spec()).map(Sandbox::hostPorts).orElse(List.of())
+                : List.of();
     }
 
     public void stop(StopOrder how) throws InterruptedException {

@@ -1,6 +1,8 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.Ipam;
+import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
@@ -10,7 +12,7 @@ import dev.muster.net.OverlayTables;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
-import dev.muster.net.plan.InterfaceAddress;
+import dev.muster.net.plan.HostRoutes;
 import dev.muster.worker.lock.StateLock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -47,6 +49,7 @@ public final class TaskNetworks {
     private Set<String> inForce = Set.of();
     private Optional<OverlayTables> programmed = Optional.empty();
     private final RequiredAttachments attachments = new RequiredAttachments();
+    private final LocalNetworks local = new LocalNetworks();
     private Set<Integer> reserved = Set.of();
     private Set<InetSocketAddress> closed = Set.of();
     private volatile BiConsumer<String, String> lost = (id, why) -> {};
@@ -55,6 +58,7 @@ public final class TaskNetworks {
     public void use(SandboxNetwork next) {
         next.reserve(lock.read(() -> reserved));
         next.whenLost((id, why) -> lost.accept(id, why));
+        next.define(LocalNetworks.usable(local.all()));
         swap(next);
         next.closeToContainers(lock.read(() -> closed));
         List<String> left;
@@ -145,6 +149,25 @@ public final class TaskNetworks {
         return attachments;
     }
 
+    public LocalNetworks local() {
+        return local;
+    }
+
+    /** Makes these the networks of this host, in the kernel too. Changes must not overlap. */
+    public void define(List<Network> all) {
+        required().define(LocalNetworks.usable(all));
+        local.set(all);
+    }
+
+    /** The routes of the host, without the one to the egress bridge. */
+    public HostRoutes routes() {
+        return required().routes();
+    }
+
+    private SandboxNetwork required() {
+        return current().orElseThrow(() -> TaskFailure.temporary("the node's networks are being closed"));
+    }
+
     /** The overlay networks that this node takes part in, by id. */
     public Map<String, NetworkAssignment> assigned() {
         return lock.read(() -> programmed.map(OverlayTables::networks).orElse(Map.of()));
@@ -160,6 +183,11 @@ public final class TaskNetworks {
                 .orElseThrow(() -> TaskFailure.temporary(
                         "no address in network " + request.getPlace().getNetworkId() + " within " + TIMEOUT.toSeconds()
                                 + " s: all of them may be in use"));
+        var fixed = request.getFixedAddress();
+        if (!fixed.isEmpty() && !endpoint.getAddress().startsWith(fixed + "/")) {
+            throw TaskFailure.fatal(
+                    "--ip in an overlay network needs a newer Muster on the managers: upgrade them first");
+        }
         return request.getPlace().toBuilder()
                 .setNetworkId(endpoint.getNetworkId())
                 .setAddress(endpoint.getAddress())
@@ -185,14 +213,12 @@ public final class TaskNetworks {
                     + String.join(", ", ids(spec)) + " did not become ready on this node within " + TIMEOUT.toSeconds()
                     + " s");
         }
-        var target = current().orElseThrow(() -> TaskFailure.temporary("the node's networks are being closed"));
+        var target = required();
         return gate.pass(() -> target.attach(spec));
     }
 
-    void relink(SandboxSpec spec) {
-        current()
-                .orElseThrow(() -> TaskFailure.temporary("the node's networks are being closed"))
-                .relink(spec);
+    Optional<Sandbox> relink(SandboxSpec spec) {
+        return required().relink(spec);
     }
 
     private static Set<String> ids(SandboxSpec spec) {
@@ -214,13 +240,20 @@ public final class TaskNetworks {
         target.detach(id);
     }
 
-    /** Empty while no network is in place. */
-    public Optional<InterfaceAddress> egressGateway() {
-        return current().map(SandboxNetwork::egressGateway);
+    /** The subnet of the network "bridge"; empty while no network is in place. */
+    public Ipam egress() {
+        var ipam = Ipam.newBuilder();
+        current()
+                .map(SandboxNetwork::egressGateway)
+                .ifPresent(gateway -> ipam.addConfigsBuilder()
+                        .setSubnet(gateway.subnet().toString())
+                        .setGateway(gateway.address().toString()));
+        return ipam.build();
     }
 
-    public Optional<InterfaceAddress> egressAddress(String id) {
-        return current().flatMap(network -> network.egressAddress(id));
+    /** A container's addresses in the networks of this host, by their ids. */
+    public Map<String, NetworkAttachment> addresses(String id) {
+        return current().map(network -> network.addresses(id)).orElse(Map.of());
     }
 
     Set<String> sandboxes() {

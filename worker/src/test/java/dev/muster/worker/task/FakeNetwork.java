@@ -1,13 +1,17 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.Network;
+import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NodeNetwork;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.PortProtocol;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.net.OverlayException;
 import dev.muster.net.OverlayTables;
 import dev.muster.net.PreflightFinding;
 import dev.muster.net.Sandbox;
 import dev.muster.net.SandboxSpec;
+import dev.muster.net.plan.HostRoutes;
 import dev.muster.net.plan.InterfaceAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -48,9 +52,22 @@ public final class FakeNetwork implements SandboxNetwork {
     }
 
     @Override
-    public Optional<InterfaceAddress> egressAddress(String id) {
-        return Optional.of(InterfaceAddress.parse("172.18.0.2/16"))
-                .filter(_ -> sandboxes().contains(id));
+    public Map<String, NetworkAttachment> addresses(String id) {
+        return sandboxes().contains(id)
+                ? Map.of(
+                        PredefinedNetwork.BRIDGE.id(),
+                        NetworkAttachment.newBuilder()
+                                .setAddress("172.18.0.2/16")
+                                .build())
+                : Map.of();
+    }
+
+    @Override
+    public void define(List<Network> local) {}
+
+    @Override
+    public HostRoutes routes() {
+        return new HostRoutes(List.of());
     }
 
     @Override
@@ -123,8 +140,8 @@ public final class FakeNetwork implements SandboxNetwork {
     public void close() {}
 
     @Override
-    public void relink(SandboxSpec spec) {
-        attached.replace(spec.id(), spec);
+    public Optional<Sandbox> relink(SandboxSpec spec) {
+        return Optional.ofNullable(attached.replace(spec.id(), spec)).map(_ -> attach(spec));
     }
 
     @Override

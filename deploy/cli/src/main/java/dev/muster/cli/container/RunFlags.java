@@ -51,8 +51,17 @@ final class RunFlags {
 
     private static Flags hostFlags(Flags flags) {
         return changeable(flags.section("Network")
-                .list("network", "network", "bridge, host, none, or attachable overlay networks", NetworkOption::parse)
+                .list(
+                        "network",
+                        "network",
+                        "Networks by name, or bridge, host, none, container:NAME",
+                        NetworkOption::parse)
                 .list("network-alias", "More names for the container in its first network")
+                .text("ip", "IPv4 address in its first network")
+                .text("ip6", "IPv6 address in its first network")
+                .text("mac-address", "Hardware address in its first network")
+                .list("link-local-ip", "Link-local addresses in its first network")
+                .list("link", "Containers that it reaches by these names: NAME[:ALIAS]")
                 .list("publish", 'p', "port", "Ports to publish on this host: 8080:80", PublishOption::parse)
                 .bool("publish-all", 'P', "Publish all exposed ports, on free ports of this host")
                 .list("expose", "Ports to expose in addition to those of the image")

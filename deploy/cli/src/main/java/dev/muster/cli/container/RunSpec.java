@@ -7,6 +7,8 @@ import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.Durations;
 import dev.muster.api.HealthConfig;
+import dev.muster.api.NetworkAttachmentConfig;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.DeviceRules;
 import dev.muster.cli.command.CommandFailure;
@@ -63,11 +65,19 @@ record RunSpec(Arguments flags, Console console) {
         spec.addAllPorts(PublishOption.parseAll(flags.list("publish")));
         each("tmpfs", text -> text.split(":", 2))
                 .forEach(parts -> spec.putTmpfs(parts[0], parts.length > 1 ? parts[1] : ""));
-        if (flags.has("network-alias")) {
+        if (flags.hasAny("network-alias", "ip", "ip6", "mac-address", "link-local-ip", "link")) {
             if (spec.getNetworksCount() == 0) {
-                throw new CommandFailure("--network-alias needs an overlay network: name one with --network");
+                spec.addNetworksBuilder().setTarget(PredefinedNetwork.BRIDGE.word());
             }
-            spec.getNetworksBuilder(0).addAllAliases(flags.list("network-alias"));
+            spec.getNetworksBuilder(0)
+                    .mergeFrom(NetworkAttachmentConfig.newBuilder()
+                            .addAllAliases(flags.list("network-alias"))
+                            .setIpv4Address(flags.text("ip"))
+                            .setIpv6Address(flags.text("ip6"))
+                            .setMacAddress(flags.text("mac-address"))
+                            .addAllLinkLocalAddresses(flags.list("link-local-ip"))
+                            .addAllLinks(flags.list("link"))
+                            .build());
         }
         return spec.build();
     }

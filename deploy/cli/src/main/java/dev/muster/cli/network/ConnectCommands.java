@@ -2,9 +2,11 @@ package dev.muster.cli.network;
 
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.json.Json;
 import dev.muster.cli.transport.Route;
+import dev.muster.cli.value.Pairs;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,8 +22,7 @@ final class ConnectCommands {
                 OPERANDS,
                 "Attach a stand-alone container to a network",
                 ConnectCommands::flags,
-                invocation ->
-                        send(invocation, "connect", "EndpointConfig", Map.of("Aliases", invocation.list("alias"))));
+                invocation -> send(invocation, "connect", "EndpointConfig", endpoint(invocation.arguments())));
     }
 
     static Command disconnect() {
@@ -37,18 +38,28 @@ final class ConnectCommands {
     private static Flags flags() {
         return new Flags()
                 .list("alias", "Additional names of the container in this network")
-                .list("driver-opt", "Options of the driver")
-                .notYet()
+                .list("driver-opt", "Options of the driver, which are only stored")
                 .integer("gw-priority", "0", "The network with the highest priority provides the default gateway")
-                .notYet()
                 .text("ip", "IPv4 address")
-                .notYet()
                 .text("ip6", "IPv6 address")
-                .notYet()
-                .list("link", "Containers to link to")
-                .notYet()
-                .list("link-local-ip", "Link-local addresses")
-                .notYet();
+                .list("link", "Other names for containers: NAME:ALIAS")
+                .list("link-local-ip", "Link-local addresses");
+    }
+
+    private static Map<String, Object> endpoint(Arguments flags) {
+        return Map.of(
+                "Aliases", flags.list("alias"),
+                "Links", flags.list("link"),
+                "DriverOpts", Pairs.map(flags.list("driver-opt")),
+                "GwPriority", flags.number("gw-priority"),
+                "IPAMConfig",
+                        Map.of(
+                                "IPv4Address",
+                                flags.text("ip"),
+                                "IPv6Address",
+                                flags.text("ip6"),
+                                "LinkLocalIPs",
+                                flags.list("link-local-ip")));
     }
 
     private static int send(Invocation invocation, String verb, String field, Object value) {

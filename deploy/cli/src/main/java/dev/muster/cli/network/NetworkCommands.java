@@ -7,6 +7,7 @@ import dev.muster.api.Driver;
 import dev.muster.api.GetNetworkRequest;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.Network;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.RemoveNetworkRequest;
 import dev.muster.cli.command.Command;
@@ -69,11 +70,9 @@ public final class NetworkCommands {
         return new Flags()
                 .bool("attachable", "Containers outside of services may be attached")
                 .list("aux-address", "map", "Addresses that are taken: NAME=IP", _ -> {})
-                .text("config-from", "Network to copy the configuration from")
-                .notYet()
-                .bool("config-only", "Create a configuration only")
-                .notYet()
-                .text("driver", 'd', "string", "overlay", "Driver: overlay connects all nodes")
+                .text("config-from", "Take the subnets and the options from this configuration")
+                .bool("config-only", "Create a configuration for --config-from, on this host")
+                .text("driver", 'd', "overlay (the default on a manager), bridge (elsewhere) or macvlan")
                 .list("gateway", "strings", "Gateway of a subnet", _ -> {})
                 .bool("ingress", "Create the network for published ports")
                 .bool("internal", "Containers reach nothing outside of the network")
@@ -84,7 +83,7 @@ public final class NetworkCommands {
                 .bool("ipv6", "IPv6 addresses")
                 .list("label", "Labels")
                 .list("opt", 'o', "map", "Options of the driver", _ -> {})
-                .text("scope", "Scope of the network")
+                .text("scope", "swarm, for a macvlan network of services")
                 .list("subnet", "strings", "Subnet: CIDR", _ -> {});
     }
 
@@ -93,15 +92,20 @@ public final class NetworkCommands {
         if (!flags.is("ipv4")) {
             throw new CommandFailure("--ipv4=false is not supported yet");
         }
+        // Scripts that were written for Docker expect its default.
+        boolean asDocker =
+                invocation.console().variable("MUSTER_CALLED_AS").equals("docker") && !flags.hasAny("ingress", "scope");
+        var driver = flags.find("driver").orElse(asDocker ? NetworkDriver.BRIDGE.word() : "");
         NetworkSpec.Builder spec = NetworkSpec.newBuilder()
                 .setAnnotations(
                         Annotations.newBuilder().setName(flags.first()).putAllLabels(Pairs.map(flags.list("label"))))
-                .setDriver(
-                        Driver.newBuilder().setName(flags.text("driver")).putAllOptions(Pairs.map(flags.list("opt"))))
+                .setDriver(Driver.newBuilder().setName(driver).putAllOptions(Pairs.map(flags.list("opt"))))
                 .setIpv6(flags.is("ipv6"))
                 .setInternal(flags.is("internal"))
                 .setAttachable(flags.is("attachable"))
                 .setIngress(flags.is("ingress"))
+                .setConfigOnly(flags.is("config-only"))
+                .setConfigFrom(flags.text("config-from"))
                 .setScope(flags.text("scope"));
         IpamFlags.of(flags).ifPresent(spec::setIpam);
         var request = CreateNetworkRequest.newBuilder().setSpec(spec).build();
@@ -140,11 +144,9 @@ public final class NetworkCommands {
                         "Name",
                         spec.getAnnotations().getName(),
                         "Driver",
-                        spec.getDriver().getName().isEmpty()
-                                ? "overlay"
-                                : spec.getDriver().getName(),
+                        NetworkDriver.word(spec),
                         "Scope",
-                        spec.getScope().isEmpty() ? "swarm" : spec.getScope(),
+                        NetworkDriver.scope(spec),
                         "IPv4",
                         "true",
                         "IPv6",

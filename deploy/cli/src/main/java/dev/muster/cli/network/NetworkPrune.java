@@ -9,7 +9,7 @@ import dev.muster.cli.output.Prune;
 import dev.muster.cli.transport.Route;
 import java.util.List;
 
-/** {@code muster network prune}: removes the networks that no service uses. */
+/** {@code muster network prune}: removes the networks that nothing uses. */
 public final class NetworkPrune {
 
     private NetworkPrune() {}
@@ -20,7 +20,7 @@ public final class NetworkPrune {
     }
 
     private static int run(Invocation invocation) {
-        Prune.confirm(invocation, "network", " all networks of the cluster that no service uses.");
+        Prune.confirm(invocation, "network", " all networks that no service and no running container uses.");
         prune(invocation, invocation.list("filter"));
         return 0;
     }

@@ -38,7 +38,7 @@ final class PruneCommand {
             throw invocation.failure("The \"until\" filter is not supported with \"--volumes\"");
         }
         String removed = ":\n  - all stopped containers of this node\n"
-                + "  - all networks of the cluster that no service uses\n"
+                + "  - all networks that no service and no running container uses\n"
                 + (volumes ? "  - all anonymous volumes of this node that no task uses\n" : "")
                 + (all
                         ? "  - all images of this node that no task uses\n"

@@ -4,7 +4,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.stack.grammar.SyntaxFailure;
 
-/** {@code --network NAME} or {@code name=NAME,alias=…,driver-opt=K=V}. */
+/** {@code --network NAME} or {@code name=NAME,alias=…,ip=…,driver-opt=K=V}. */
 public final class NetworkOption {
 
     private NetworkOption() {}
@@ -21,6 +21,16 @@ public final class NetworkOption {
             switch (field.key()) {
                 case "name" -> network.setTarget(field.value());
                 case "alias" -> network.addAliases(field.value());
+                case "ip" -> network.setIpv4Address(field.value());
+                case "ip6" -> network.setIpv6Address(field.value());
+                case "mac-address" -> network.setMacAddress(field.value());
+                case "link-local-ip" -> network.addLinkLocalAddresses(field.value());
+                case "gw-priority" -> {
+                    if (!field.value().matches("-?[0-9]{1,18}")) {
+                        throw new SyntaxFailure("invalid gw-priority " + field.value() + ": expected a number");
+                    }
+                    network.setGatewayPriority(Long.parseLong(field.value()));
+                }
                 case "driver-opt" -> {
                     int equals = field.value().indexOf('=');
                     if (equals < 1) {

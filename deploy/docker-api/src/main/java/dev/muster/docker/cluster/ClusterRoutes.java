@@ -18,7 +18,7 @@ public record ClusterRoutes(Supplier<Control> control, NodeNetworks networksHere
         var routes = new ManagerRoutes(new DockerRouter(router), control);
         ServiceRoutes.add(routes);
         LogRoutes.add(routes);
-        new NetworkRoutes(networksHere, clock).addTo(routes);
+        new NetworkRoutes(routes, networksHere, clock).add();
         PayloadRoutes.add(routes);
         SwarmRoutes.add(routes);
     }

@@ -12,12 +12,9 @@ import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.Rule;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,21 +38,6 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
         router.get(pattern, rule, request -> read.apply(calls(request), request));
     }
 
-    /** Adds a route that reads, with a local response for when this node is not a manager. */
-    void get(
-            String pattern,
-            Rule rule,
-            BiFunction<Calls, DockerRequest, JsonNode> read,
-            Function<DockerRequest, JsonNode> onWorker) {
-        router.get(
-                pattern,
-                rule,
-                request -> manager()
-                        .map(found ->
-                                read.apply(new Calls(found, request.exchange().caller()), request))
-                        .orElseGet(() -> onWorker.apply(request)));
-    }
-
     /** Adds a route that returns a list, which may be long. */
     void list(String pattern, Rule rule, BiFunction<Calls, DockerRequest, Stream<Json>> read) {
         router.add(
@@ -65,28 +47,8 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
                 request -> JsonList.send(request.exchange(), read.apply(calls(request), request)));
     }
 
-    private Calls calls(DockerRequest request) {
+    Calls calls(DockerRequest request) {
         return new Calls(control.get(), request.exchange().caller());
-    }
-
-    /** Empty while this node is not a manager. */
-    private Optional<Control> manager() {
-        try {
-            return Optional.of(control.get());
-        } catch (ControlFailure _) {
-            return Optional.empty();
-        }
-    }
-
-    /** A copy that responds with the given status when this node refuses a request because it is not a manager. */
-    ManagerRoutes withoutManager(int status) {
-        return new ManagerRoutes(router, () -> {
-            try {
-                return control.get();
-            } catch (ControlFailure failure) {
-                throw new HttpFailure(status, failure.text());
-            }
-        });
     }
 
     /** Adds a route that makes a change and responds with a body. */
@@ -94,36 +56,9 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
         router.add("POST", pattern, rule, request -> request.respond(status, changed(request, change)));
     }
 
-    /** Adds a route that makes a change, with a local response for when this node is not a manager. */
-    void post(
-            String pattern,
-            Rule rule,
-            BiFunction<Calls, DockerRequest, JsonNode> change,
-            Function<DockerRequest, JsonNode> onWorker) {
-        router.add(
-                "POST",
-                pattern,
-                rule,
-                request -> request.respond(manager().isPresent() ? changed(request, change) : onWorker.apply(request)));
-    }
-
     /** Adds a route that makes a change and responds without a body. */
     void withoutBody(String method, String pattern, Rule rule, int status, BiConsumer<Calls, DockerRequest> change) {
-        withoutBody(method, pattern, rule, status, change, _ -> {});
-    }
-
-    /** @param onWorker may throw a better error than that this node is not a manager */
-    void withoutBody(
-            String method,
-            String pattern,
-            Rule rule,
-            int status,
-            BiConsumer<Calls, DockerRequest> change,
-            Consumer<DockerRequest> onWorker) {
         router.add(method, pattern, rule, request -> {
-            if (manager().isEmpty()) {
-                onWorker.accept(request);
-            }
             changed(request, (calls, _) -> {
                 change.accept(calls, request);
                 return status;
@@ -150,8 +85,13 @@ record ManagerRoutes(DockerRouter router, Supplier<Control> control) {
     }
 
     private <R> R changed(DockerRequest request, BiFunction<Calls, DockerRequest, R> change) {
+        return inSwarmsWords(() -> change.apply(calls(request), request));
+    }
+
+    /** Makes a change, and reports a manager's refusal as Docker does. */
+    static <R> R inSwarmsWords(Supplier<R> change) {
         try {
-            return change.apply(calls(request), request);
+            return change.get();
         } catch (ControlFailure failure) {
             throw new HttpFailure(failure.code().httpStatus(), text(failure));
         }

@@ -2,106 +2,60 @@ package dev.muster.docker.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.api.ControlCalls;
-import dev.muster.api.CreateNetworkRequest;
 import dev.muster.api.Filter;
-import dev.muster.api.GetNetworkRequest;
-import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNodesRequest;
 import dev.muster.api.ListServicesRequest;
 import dev.muster.api.ListTasksRequest;
-import dev.muster.api.Network;
-import dev.muster.api.PredefinedNetwork;
-import dev.muster.api.RemoveNetworkRequest;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.SubnetUse;
 import dev.muster.api.Task;
-import dev.muster.api.Timestamps;
 import dev.muster.docker.form.NetworkForms;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
-import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.Rule;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
-/** Overlay networks. */
-record NetworkRoutes(NodeNetworks here, InstantSource clock) {
+/** The networks of the cluster and of this host. */
+record NetworkRoutes(ManagerRoutes routes, NodeNetworks here, InstantSource clock) {
+    private static final String STACK_LABEL = "com.docker.stack.namespace";
 
-    void addTo(ManagerRoutes routes) {
-        routes.get(
-                "/networks",
-                ControlCalls.listNetworks().rule(),
-                (calls, request) -> Json.array(
-                        calls.call(
-                                        ControlCalls.listNetworks(),
-                                        ListNetworksRequest.newBuilder()
-                                                .addAllFilters(request.filters())
-                                                .build())
-                                .getNetworksList(),
-                        here::json),
-                request -> Json.array(here.list(request.filters()), here::json));
-        routes.get(
-                "/networks/{id}",
-                ControlCalls.getNetwork().rule(),
-                this::inspect,
-                request -> inFull(findHere(request), request).node());
-        routes.withoutManager(403)
-                .post(
+    void add() {
+        var remove = ControlCalls.removeNetwork().rule();
+        routes.router()
+                .get(
+                        "/networks",
+                        ControlCalls.listNetworks().rule(),
+                        request -> Json.array(calls(request).list(request.filters()), here::json))
+                .get("/networks/{id}", ControlCalls.getNetwork().rule(), this::inspect)
+                .add(
+                        "POST",
                         "/networks/create",
                         ControlCalls.createNetwork().rule().objectIn(Rule.Place.BODY, "Name"),
-                        201,
-                        NetworkRoutes::create);
-        routes.withoutBody(
-                "DELETE",
-                "/networks/{id}",
-                ControlCalls.removeNetwork().rule(),
-                204,
-                (calls, request) -> remove(calls, request.id()),
-                this::checkHere);
-        routes.post(
-                "/networks/prune",
-                ControlCalls.removeNetwork().rule().named("PruneNetwork"),
-                (calls, request) -> prune(calls, pruning(request)),
-                this::pruneHere);
+                        request -> request.respond(201, ManagerRoutes.inSwarmsWords(() -> create(request))))
+                .add("DELETE", "/networks/{id}", remove, request -> {
+                    ManagerRoutes.inSwarmsWords(() -> calls(request).remove(request.id()));
+                    request.exchange().respond(204);
+                })
+                .add(
+                        "POST",
+                        "/networks/prune",
+                        remove.named("PruneNetwork"),
+                        request -> request.respond(ManagerRoutes.inSwarmsWords(() -> prune(request))));
     }
 
-    private Network findHere(DockerRequest request) {
-        return here.find(request.id()).orElseThrow(() -> notFound(request));
+    private NetworkCalls calls(DockerRequest request) {
+        return new NetworkCalls(here, () -> routes.calls(request));
     }
 
-    private static HttpFailure notFound(DockerRequest request) {
-        return new HttpFailure(404, "network " + request.id() + " not found");
-    }
-
-    private Json inFull(Network network, DockerRequest request) {
-        var scope = request.query("scope");
-        // Clients look for the networks of a service in the scope "swarm", so the predefined ones are in both.
-        if (!scope.isEmpty() && !scope.equals("swarm") && !(scope.equals("local") && PredefinedNetwork.is(network))) {
-            throw notFound(request);
-        }
-        return here.json(network).put("Containers", here.containers().apply(network.getId()));
-    }
-
-    /** Only a manager can remove a network, but clean-up scripts expect 404 for one that is not there. */
-    private void checkHere(DockerRequest request) {
-        var network = findHere(request);
-        if (PredefinedNetwork.is(network)) {
-            throw new HttpFailure(403, Networks.notRemovable(network));
-        }
-    }
-
-    /** A node has no networks of its own to prune. {@code system prune} would stop at an error. */
-    private JsonNode pruneHere(DockerRequest request) {
-        var _ = pruning(request);
-        return Json.object().orNull("NetworksDeleted", List.of()).node();
-    }
-
-    private Pruning pruning(DockerRequest request) {
-        return Pruning.of(request.filters(), clock.instant());
+    private JsonNode prune(DockerRequest request) {
+        var removed = calls(request).prune(Pruning.of(request.filters(), clock.instant()));
+        return Json.object().orNull("NetworksDeleted", removed).node();
     }
 
     private static Json status(List<SubnetUse> subnets) {
@@ -114,22 +68,29 @@ record NetworkRoutes(NodeNetworks here, InstantSource clock) {
         return Json.object().put("IPAM", Json.object().put("Subnets", json));
     }
 
-    private JsonNode inspect(Calls calls, DockerRequest request) {
-        var found = calls.call(
-                ControlCalls.getNetwork(),
-                GetNetworkRequest.newBuilder().setId(request.id()).build());
+    private JsonNode inspect(DockerRequest request) {
+        var calls = calls(request);
+        var scope = request.query("scope");
+        var found = calls.get(request.id(), scope);
         var network = found.getNetwork();
-        var use = new NetworkUse(
-                network,
-                calls.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
-                        .getNodesList());
-        Json json = use.addPeers(inFull(network, request));
-        if (found.getSubnetsCount() > 0) {
-            json.put("Status", status(found.getSubnetsList()));
+        // Clients look for the networks of a service in the scope "swarm", so the predefined ones are in both.
+        if (!Set.of("", NetworkDriver.SWARM).contains(scope) && !scope.equals(NetworkDriver.scope(network.getSpec()))) {
+            throw new HttpFailure(404, "network " + request.id() + " not found");
         }
-        if (request.isOn("verbose")) {
-            addServices(calls, use, json);
-        }
+        var json = here.json(network).put("Containers", here.containers().apply(network.getId()));
+        calls.cluster().filter(_ -> !NetworkDriver.isLocal(network.getSpec())).ifPresent(cluster -> {
+            var use = new NetworkUse(
+                    network,
+                    cluster.call(ControlCalls.listNodes(), ListNodesRequest.getDefaultInstance())
+                            .getNodesList());
+            use.addPeers(json);
+            if (found.getSubnetsCount() > 0) {
+                json.put("Status", status(found.getSubnetsList()));
+            }
+            if (request.isOn("verbose")) {
+                addServices(cluster, use, json);
+            }
+        });
         return json.node();
     }
 
@@ -155,60 +116,27 @@ record NetworkRoutes(NodeNetworks here, InstantSource clock) {
                 tasks);
     }
 
-    private static JsonNode create(Calls calls, DockerRequest request) {
-        var spec = request.body(NetworkForms.CREATED);
+    private JsonNode create(DockerRequest request) {
+        var spec = request.body(NetworkForms.CREATED).toBuilder();
+        // Services need an overlay, also where their stack file says "bridge".
+        if (spec.getAnnotations().containsLabels(STACK_LABEL)
+                && spec.getDriver().getName().matches("bridge|")) {
+            spec.getDriverBuilder().setName(NetworkDriver.OVERLAY.word());
+        }
+        var calls = calls(request);
         try {
-            var network = calls.call(
-                            ControlCalls.createNetwork(),
-                            CreateNetworkRequest.newBuilder().setSpec(spec).build())
-                    .getNetwork();
-            return Json.object().put("Id", network.getId()).put("Warning", "").node();
+            var response = calls.create(spec.build(), false);
+            return Json.object()
+                    .put("Id", response.getNetwork().getId())
+                    .put("Warning", String.join("; ", response.getWarningsList()))
+                    .node();
         } catch (ControlFailure failure) {
+            if (calls.cluster().isEmpty()) {
+                throw new HttpFailure(403, failure.text());
+            }
             // Docker's daemon checks for a duplicate name itself, and reports it in its own words.
             boolean named = failure.code() == RpcCode.ALREADY_EXISTS && !spec.getIngress();
             throw named ? new HttpFailure(409, failure.text()) : failure;
-        }
-    }
-
-    private static void remove(Calls calls, String id) {
-        calls.call(
-                ControlCalls.removeNetwork(),
-                RemoveNetworkRequest.newBuilder().setId(id).build());
-    }
-
-    private static JsonNode prune(Calls calls, Pruning pruning) {
-        var unused = calls.call(
-                ControlCalls.listNetworks(),
-                ListNetworksRequest.newBuilder()
-                        .addFilters(Filter.newBuilder().setKey("dangling").addValues("true"))
-                        .build());
-        List<String> removed = new ArrayList<>();
-        for (var network : unused.getNetworksList()) {
-            if (matches(pruning, network) && removed(calls, network)) {
-                removed.add(network.getSpec().getAnnotations().getName());
-            }
-        }
-        return Json.object().orNull("NetworksDeleted", removed).node();
-    }
-
-    /** Whether to prune the network. The ingress network is never pruned. */
-    private static boolean matches(Pruning pruning, Network network) {
-        return !network.getSpec().getIngress()
-                && pruning.matches(
-                        network.getSpec().getAnnotations().getLabelsMap(),
-                        Timestamps.instant(network.getMeta().getCreatedAt()));
-    }
-
-    /** False if the network has come into use, or was removed, since it was listed. */
-    private static boolean removed(Calls calls, Network network) {
-        try {
-            remove(calls, network.getId());
-            return true;
-        } catch (ControlFailure failure) {
-            if (failure.code() == RpcCode.FAILED_PRECONDITION || failure.code() == RpcCode.NOT_FOUND) {
-                return false;
-            }
-            throw failure;
         }
     }
 }

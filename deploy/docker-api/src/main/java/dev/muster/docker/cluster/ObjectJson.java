@@ -12,10 +12,11 @@ import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Meta;
 import dev.muster.api.Network;
+import dev.muster.api.NetworkDriver;
+import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeProblem;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.RootCa;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
@@ -112,7 +113,8 @@ public final class ObjectJson {
                                 .put("Name", "overlay")
                                 .put(
                                         "Options",
-                                        Json.object().put(VNI_OPTION, Integer.toUnsignedString(network.getVni()))))
+                                        Json.object()
+                                                .put(NetworkFeatures.VNI, Integer.toUnsignedString(network.getVni()))))
                 .put("IPAMOptions", NetworkForms.IPAM.write(ipam(network)));
     }
 
@@ -127,36 +129,35 @@ public final class ObjectJson {
                         .build();
     }
 
-    private static final String VNI_OPTION = "com.docker.network.driver.overlay.vxlanid_list";
-
     static Json network(Network network) {
         var spec = network.getSpec();
+        Json ipamOptions = Json.object();
+        spec.getIpam().getDriver().getOptionsMap().forEach(ipamOptions::put);
         Json ipam = Json.object()
                 .put("Driver", "default")
-                .put("Options", JsonNodeFactory.instance.nullNode())
+                .put("Options", ipamOptions.node().isEmpty() ? JsonNodeFactory.instance.nullNode() : ipamOptions.node())
                 .put(
                         "Config",
                         NetworkForms.CREATED_CONFIG.writeAll(ipam(network).getConfigsList()));
         Json options = Json.object();
-        spec.getDriver().getOptionsMap().forEach(options::put);
-        boolean predefined = PredefinedNetwork.is(network);
-        if (!predefined) {
-            options.put(VNI_OPTION, Integer.toUnsignedString(network.getVni()));
+        if (NetworkDriver.OVERLAY.drives(spec)) {
+            options.put(NetworkFeatures.VNI, Integer.toUnsignedString(network.getVni()));
         }
+        spec.getDriver().getOptionsMap().forEach(options::put);
         return Json.object()
                 .put("Name", spec.getAnnotations().getName())
                 .put("Id", network.getId())
                 .time("Created", network.getMeta().getCreatedAt())
-                .put("Scope", predefined ? "local" : "swarm")
-                .put("Driver", predefined ? spec.getDriver().getName() : "overlay")
+                .put("Scope", NetworkDriver.scope(spec))
+                .put("Driver", NetworkDriver.word(spec))
                 .put("EnableIPv4", true)
                 .put("EnableIPv6", spec.getIpv6())
                 .put("IPAM", ipam)
                 .put("Internal", spec.getInternal())
                 .put("Attachable", spec.getAttachable())
                 .put("Ingress", spec.getIngress())
-                .put("ConfigFrom", Json.object().put("Network", ""))
-                .put("ConfigOnly", false)
+                .put("ConfigFrom", Json.object().put("Network", spec.getConfigFrom()))
+                .put("ConfigOnly", spec.getConfigOnly())
                 .put("Containers", Json.object())
                 .put("Options", options)
                 .map("Labels", spec.getAnnotations().getLabelsMap());

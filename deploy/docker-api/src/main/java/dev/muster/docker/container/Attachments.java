@@ -2,11 +2,13 @@ package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.DualStack;
-import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
+import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.Subnet;
+import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.http.HttpFailure;
 import dev.muster.net.plan.Ipv4;
@@ -40,17 +42,6 @@ public record Attachments(NodeServices node) {
                 : container.task().getNetworksList();
     }
 
-    /** The subnet of the network "bridge"; empty until a container or a cluster has needed it. */
-    public Ipam bridge() {
-        var ipam = Ipam.newBuilder();
-        node.networks()
-                .egressGateway()
-                .ifPresent(gateway -> ipam.addConfigs(IpamConfig.newBuilder()
-                        .setSubnet(gateway.subnet().toString())
-                        .setGateway(gateway.address().toString())));
-        return ipam.build();
-    }
-
     /** The running containers in a network, by id. */
     public ObjectNode members(Containers containers, String networkId) {
         var members = DockerJson.object();
@@ -63,13 +54,13 @@ public record Attachments(NodeServices node) {
         for (var container : all) {
             for (var attachment : of(container)) {
                 if (container.runs() && attachment.getNetworkId().equals(networkId)) {
-                    var address = address(container, attachment);
+                    var place = addressed(container, attachment);
                     members.putObject(container.id())
                             .put("Name", container.name())
                             .put("EndpointID", container.id())
-                            .put("MacAddress", mac(address))
-                            .put("IPv4Address", address)
-                            .put("IPv6Address", DualStack.interfaceAddress(network(container, attachment), address));
+                            .put("MacAddress", mac(settings(container, attachment), place))
+                            .put("IPv4Address", place.getAddress())
+                            .put("IPv6Address", place.getAddress6());
                 }
             }
         }
@@ -85,27 +76,27 @@ public record Attachments(NodeServices node) {
         var networks = DockerJson.object();
         for (var attachment : of(container)) {
             var network = network(container, attachment);
-            var address = address(container, attachment);
-            var address6 = DualStack.interfaceAddress(network, address);
+            var settings = settings(container, attachment);
+            var place = addressed(container, attachment);
+            var address = place.getAddress();
+            var address6 = place.getAddress6();
             var aliases = new LinkedHashSet<>(attachment.getAliasesList());
             if (idsAsAliases && !PredefinedNetwork.is(network)) {
                 aliases.add(TaskNames.shortId(container.id()));
                 aliases.add(container.spec().getHostname());
             }
-            // IPAMConfig is for addresses that the user has asked for, and nobody can.
-            var json = networks.putObject(name(container, attachment))
-                    .putNull("IPAMConfig")
-                    .putNull("Links");
+            var json = EndpointForms.asked(settings);
+            networks.set(name(container, attachment), json);
             aliases.forEach(json.putArray("Aliases")::add);
-            json.putNull("DriverOpts")
-                    .put("GwPriority", 0)
-                    .put("NetworkID", attachment.getNetworkId())
+            json.put("NetworkID", attachment.getNetworkId())
                     .put("EndpointID", container.runs() ? container.id() : "")
-                    .put("Gateway", address.isEmpty() ? "" : gateway(network))
+                    .put("Gateway", gateway(network, address))
                     .put("IPAddress", bare(address))
-                    .put("MacAddress", mac(address))
+                    .put("MacAddress", mac(settings, place))
                     .put("IPPrefixLen", prefixLength(address))
-                    .put("IPv6Gateway", DualStack.gateway(network))
+                    .put(
+                            "IPv6Gateway",
+                            network.getSubnet6().isEmpty() ? gateway(network, address6) : DualStack.gateway(network))
                     .put("GlobalIPv6Address", bare(address6))
                     .put("GlobalIPv6PrefixLen", prefixLength(address6));
             var names = json.putArray("DNSNames");
@@ -119,22 +110,37 @@ public record Attachments(NodeServices node) {
         return container.assigned().network(attachment.getNetworkId()).orElse(Network.getDefaultInstance());
     }
 
-    /** With its prefix length; empty unless the container runs. */
-    private String address(TaskContainer container, NetworkAttachment attachment) {
-        if (!container.runs()) {
-            return "";
-        }
-        return attachment.getNetworkId().equals(BRIDGE)
-                ? node.networks()
-                        .egressAddress(container.assigned().id())
-                        .map(Object::toString)
-                        .orElse("")
-                : attachment.getAddress();
+    private static NetworkAttachmentConfig settings(TaskContainer container, NetworkAttachment attachment) {
+        return container.service().getNetworksList().stream()
+                .filter(config -> config.getTarget().equals(attachment.getNetworkId()))
+                .findFirst()
+                .orElse(NetworkAttachmentConfig.getDefaultInstance());
     }
 
-    private String gateway(Network network) {
-        var ipam = network.getId().equals(BRIDGE) ? bridge() : network.getIpam();
-        return ipam.getConfigsCount() == 0 ? "" : ipam.getConfigs(0).getGateway();
+    /** The addresses, with their prefix lengths; none unless the container runs. */
+    private NetworkAttachment addressed(TaskContainer container, NetworkAttachment attachment) {
+        var none = NetworkAttachment.getDefaultInstance();
+        if (!container.runs()) {
+            return none;
+        }
+        return attachment.getAddress().isEmpty()
+                ? node.networks().addresses(container.assigned().id()).getOrDefault(attachment.getNetworkId(), none)
+                : attachment.toBuilder()
+                        .setAddress6(
+                                DualStack.interfaceAddress(network(container, attachment), attachment.getAddress()))
+                        .build();
+    }
+
+    /** The gateway of the address's subnet; empty without an address. */
+    private String gateway(Network network, String address) {
+        var ipam = network.getId().equals(BRIDGE) ? node.networks().egress() : network.getIpam();
+        return ipam.getConfigsList().stream()
+                .filter(config -> Subnet.parse(address)
+                        .map(subnet -> subnet.toString().equals(config.getSubnet()))
+                        .orElse(address.contains(":") && DualStack.isIpv6(config)))
+                .map(IpamConfig::getGateway)
+                .findFirst()
+                .orElse("");
     }
 
     private static String bare(String address) {
@@ -145,7 +151,10 @@ public record Attachments(NodeServices node) {
         return address.contains("/") ? Integer.parseInt(address.split("/", 2)[1]) : 0;
     }
 
-    private static String mac(String address) {
-        return address.isEmpty() ? "" : new Mac(Ipv4.parse(bare(address))).toString();
+    private static String mac(NetworkAttachmentConfig settings, NetworkAttachment place) {
+        return place.getAddress().isEmpty()
+                ? settings.getMacAddress()
+                : Mac.chosen(settings.getMacAddress(), Ipv4.parse(bare(place.getAddress())))
+                        .toString();
     }
 }

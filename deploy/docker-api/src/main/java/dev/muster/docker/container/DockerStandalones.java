@@ -9,6 +9,7 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.form.StandaloneForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
@@ -129,18 +130,24 @@ record DockerStandalones(
                             + " not manually attachable");
         }
         changes(body.path("Container").asText(), "service update --network-add", "ConnectContainer")
-                .connect(StandaloneForms.endpoint(request.id(), body.path("EndpointConfig")), names(overlay));
+                .connect(EndpointForms.endpoint(request.id(), body.path("EndpointConfig")), names(overlay));
         request.exchange().respond(200);
     }
 
     /**
-     * The overlay network. Empty for a predefined network, and on a worker, which learns of a network only when
+     * The overlay network. Empty for a network of this host, and on a worker, which learns of a network only when
      * a container needs it.
      */
     private Optional<Network> overlay(DockerRequest request) {
         var get = GetNetworkRequest.newBuilder().setId(request.id()).build();
         return manager.get()
-                .filter(_ -> PredefinedNetwork.of(request.id()).isEmpty())
+                .filter(_ -> PredefinedNetwork.of(request.id()).isEmpty()
+                        && containers
+                                .node()
+                                .networks()
+                                .local()
+                                .find(request.id())
+                                .isEmpty())
                 .map(control -> new Calls(control, request.exchange().caller()))
                 .map(calls -> calls.call(ControlCalls.getNetwork(), get).getNetwork());
     }

@@ -55,7 +55,7 @@ public final class NetworkForms {
             .some("Internal")
             .some("Attachable")
             .some("Ingress")
-            .fixed("ConfigOnly", BooleanNode.FALSE)
+            .some("ConfigOnly")
             .group(
                     "ConfigFrom",
                     spec -> !spec.getConfigFrom().isEmpty(),

@@ -11,20 +11,14 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.LetterCase;
-import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.http.HttpFailure;
 import dev.muster.stack.grammar.ExtraHost;
 import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.SyntaxFailure;
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The forms of a single container's settings, as Docker's clients send them and as {@code inspect} shows them. An
@@ -32,7 +26,6 @@ import java.util.stream.Stream;
  */
 public final class StandaloneForms {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final int SHORT_ID = 12;
 
     /**
      * Unsupported fields of HostConfig. Each must be unset, or have the value after its equals sign, which applies
@@ -41,7 +34,7 @@ public final class StandaloneForms {
     private static final List<String> UNSUPPORTED = List.of("""
         Annotations BlkioDeviceReadBps BlkioDeviceReadIOps BlkioDeviceWriteBps BlkioDeviceWriteIOps BlkioWeightDevice Cgroup
         CgroupParent CgroupnsMode=private CpuCount CpuPercent CpuRealtimePeriod CpuRealtimeRuntime DeviceCgroupRules DeviceRequests
-        IOMaximumBandwidth IOMaximumIOps IpcMode=private Isolation=default KernelMemory KernelMemoryTCP Links MaskedPaths
+        IOMaximumBandwidth IOMaximumIOps IpcMode=private Isolation=default KernelMemory KernelMemoryTCP MaskedPaths
         MemorySwappiness=-1 OomKillDisable PidMode ReadonlyPaths Runtime=runc StorageOpt UTSMode UsernsMode=host VolumeDriver=local""".split("\\s+"));
 
     /** {@code NAME:ADDRESS} in JSON; a line of /etc/hosts with one name in the spec. */
@@ -85,7 +78,6 @@ public final class StandaloneForms {
             .orNull("GroupAdd", "groups")
             .output("IpcMode", "private")
             .output("Cgroup", "")
-            .output("Links", _ -> JSON.nullNode())
             .always("OomScoreAdj")
             .output("PidMode", "")
             .always("Privileged")
@@ -99,6 +91,7 @@ public final class StandaloneForms {
             .orNull("Binds", "binds")
             .some("LogConfig", "log_driver", LOG)
             .output("NetworkMode", "default")
+            .output("Links", EndpointForms::legacyLinks)
             .output("PortBindings", StandaloneForms::portBindings)
             .some("RestartPolicy", "restart", RESTART)
             .always("AutoRemove")
@@ -152,10 +145,6 @@ public final class StandaloneForms {
             .some("RestartPolicy", "restart", RESTART)
             .inline("limits", LIMITS);
 
-    private static final Form<NetworkAttachmentConfig> ENDPOINT = Form.of(NetworkAttachmentConfig.getDefaultInstance())
-            .some("Aliases")
-            .some("DriverOpts");
-
     private StandaloneForms() {}
 
     private static Form<ContainerSpec> container() {
@@ -199,7 +188,7 @@ public final class StandaloneForms {
             }
         }
         var host = at(body, "HostConfig");
-        refuse(body, List.of("Domainname", "MacAddress"));
+        refuse(body, List.of("Domainname"));
         refuse(host, UNSUPPORTED);
         try {
             var spec = SPEC.read(body, "").toBuilder();
@@ -224,7 +213,7 @@ public final class StandaloneForms {
                     .properties()
                     .forEach(port ->
                             port.getValue().forEach(binding -> spec.addAllPorts(ports(port.getKey(), binding))));
-            return spec.addAllNetworks(networks(body)).build();
+            return spec.addAllNetworks(EndpointForms.created(body)).build();
         } catch (SyntaxFailure e) {
             throw new HttpFailure(400, String.valueOf(e.getMessage()));
         }
@@ -240,60 +229,6 @@ public final class StandaloneForms {
             spec.getLimitsBuilder().setPidsLimit(-1);
         }
         return spec.build();
-    }
-
-    /** A container's settings for one network; they may be missing. */
-    public static NetworkAttachmentConfig endpoint(String network, JsonNode settings) {
-        refuse(
-                settings,
-                List.of(
-                        "Links",
-                        "GwPriority",
-                        "MacAddress=" + derivedMac(at(settings, "IPAddress").asText(""))));
-        refuse(at(settings, "IPAMConfig"), List.of("IPv4Address", "IPv6Address", "LinkLocalIPs"));
-        if (network.startsWith("container:")) {
-            throw new HttpFailure(
-                    501, "not supported: the network of another container. Use an attachable overlay network");
-        }
-        var read =
-                settings.isObject() ? ENDPOINT.read(settings, network) : NetworkAttachmentConfig.getDefaultInstance();
-        return read.toBuilder()
-                .setTarget(network.equals("default") ? "bridge" : network)
-                .build();
-    }
-
-    /**
-     * The hardware address that a container with this IP address has. Next to that address it is no wish: a client has
-     * copied both from the description of another container.
-     */
-    private static String derivedMac(String address) {
-        return address.matches("([0-9]{1,3}\\.){3}[0-9]{1,3}")
-                ? Stream.of(address.split("\\.", -1))
-                        .map(octet -> String.format("%02x", Integer.parseInt(octet)))
-                        .collect(Collectors.joining(":", "02:42:", ""))
-                : "";
-    }
-
-    private static Collection<NetworkAttachmentConfig> networks(JsonNode body) {
-        var endpoints = at(at(body, "NetworkingConfig"), "EndpointsConfig");
-        var mode = at(body, "NetworkDisabled").asBoolean()
-                ? "none"
-                : at(at(body, "HostConfig"), "NetworkMode").asText("");
-        var names = new LinkedHashSet<String>();
-        if (!mode.isEmpty() && !mode.equals("default")) {
-            // In a copied description, the mode may be the id of a network that is listed by its name.
-            names.add(endpoints.properties().stream()
-                    .filter(each -> mode.length() >= SHORT_ID
-                            && at(each.getValue(), "NetworkID").asText("").startsWith(mode))
-                    .map(Map.Entry::getKey)
-                    .findFirst()
-                    .orElse(mode));
-        }
-        endpoints.fieldNames().forEachRemaining(names::add);
-        return names.stream()
-                .map(name -> endpoint(name, endpoints.path(name)))
-                .distinct()
-                .toList();
     }
 
     private static List<PortConfig> ports(String target, JsonNode binding) {
@@ -314,7 +249,7 @@ public final class StandaloneForms {
         }
     }
 
-    private static JsonNode at(JsonNode json, String name) {
+    static JsonNode at(JsonNode json, String name) {
         return json instanceof ObjectNode object ? Part.find(object, name) : json.path(name);
     }
 }

@@ -89,7 +89,9 @@ class ClusterRoutesTest {
                         new NodeNetworks(
                                 () -> networksHere,
                                 Ipam::getDefaultInstance,
-                                id -> Json.object().put("in", id).node()),
+                                id -> Json.object().put("in", id).node(),
+                                Optional.empty(),
+                                () -> true),
                         () -> NOW)
                 .addTo(router);
         new EventRoutes(events, () -> NOW).addTo(router);

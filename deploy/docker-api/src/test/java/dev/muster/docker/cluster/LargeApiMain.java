@@ -1,6 +1,5 @@
 package dev.muster.docker.cluster;
 
-import dev.muster.api.Ipam;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.Router;
@@ -26,7 +25,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -139,9 +137,7 @@ public final class LargeApiMain {
                 new Random(7),
                 new SecureRandom());
         var router = new Router(new Gate(_ -> caller));
-        var none = new NodeNetworks(
-                List::of, Ipam::getDefaultInstance, _ -> Json.object().node());
-        new ClusterRoutes(() -> control, none, () -> Simulation.START).addTo(router);
+        new ClusterRoutes(() -> control, NodeNetworks.NONE, () -> Simulation.START).addTo(router);
         return router;
     }
 }

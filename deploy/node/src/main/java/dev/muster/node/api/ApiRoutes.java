@@ -32,7 +32,7 @@ import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.CountedAccess;
 import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.rpc.RpcCode;
-import dev.muster.worker.container.Containers;
+import dev.muster.worker.WorkerNode;
 import dev.muster.worker.image.ClusterLogins;
 import dev.muster.worker.image.ResolvedImage;
 import java.util.Optional;
@@ -68,7 +68,7 @@ final class ApiRoutes {
                 .unary(NodeCalls.version(), _ -> LocalStatus.version(host));
         var worker = host.worker();
         var clock = host.sources().clock();
-        var networks = networks(worker.containers());
+        var networks = networks(worker, part);
         new ClusterRoutes(part::control, networks, clock).addTo(router);
         new EventRoutes(part.events(), clock).addTo(router);
         new DockerMembership(node::init, node::join, node::leave, node::unlock).addTo(router);
@@ -129,14 +129,17 @@ final class ApiRoutes {
                         .collect(Collectors.toSet()));
     }
 
-    private static NodeNetworks networks(Containers containers) {
+    private static NodeNetworks networks(WorkerNode worker, ClusterPart part) {
+        var containers = worker.containers();
         var attachments = new Attachments(containers.node());
         return new NodeNetworks(
                 () -> containers.node().networks().assigned().values().stream()
                         .map(NetworkAssignment::getNetwork)
                         .toList(),
-                attachments::bridge,
-                id -> attachments.members(containers, id));
+                worker.networks()::egress,
+                id -> attachments.members(containers, id),
+                Optional.of(worker.userNetworks()),
+                part::hasManagerRole);
     }
 
     private static Optional<ClusterSummary> cluster(ClusterPart part) {

@@ -3,14 +3,18 @@ package dev.muster.node.host;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
+import dev.muster.api.Subnet;
 import dev.muster.api.Ulimit;
 import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.KernelRules;
 import dev.muster.api.container.NameRules;
+import dev.muster.net.plan.AddressPool;
 import dev.muster.worker.task.ContainerDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
@@ -18,6 +22,7 @@ import picocli.CommandLine.Option;
 public final class ContainerOptions {
 
     private static final Pattern LIMITS = Pattern.compile("(-?\\d{1,18})(?::(-?\\d{1,18}))?");
+    private static final Pattern POOL = Pattern.compile("base=([^,]+),size=([12]?\\d)");
 
     @Option(
             names = "--log-driver",
@@ -53,6 +58,13 @@ public final class ContainerOptions {
             description = "A resolver option for containers that name none, instead of the host's; may be repeated.")
     List<String> dnsOptions = List.of();
 
+    @Option(
+            names = "--default-address-pool",
+            paramLabel = "base=CIDR,size=BITS",
+            description =
+                    "A range from which bridge networks get their subnets; may be repeated (default: parts of /20 from 172.18.0.0 on).")
+    List<String> addressPools = List.of();
+
     /** Throws {@link IllegalArgumentException} for a value that cannot be used. */
     public ContainerDefaults defaults() {
         var driver =
@@ -65,7 +77,19 @@ public final class ContainerOptions {
                 ulimits.entrySet().stream()
                         .map(each -> ulimit(each.getKey(), each.getValue()))
                         .toList(),
-                dns());
+                dns(),
+                addressPools.stream().map(ContainerOptions::pool).toList());
+    }
+
+    private static AddressPool pool(String text) {
+        var parts = POOL.matcher(text);
+        return Optional.of(parts)
+                .filter(Matcher::matches)
+                .flatMap(_ -> Subnet.parse(parts.group(1)))
+                .map(base -> new AddressPool(base, Integer.parseInt(parts.group(2))))
+                .filter(pool -> pool.prefixBits() >= pool.base().prefixBits())
+                .orElseThrow(() -> new IllegalArgumentException("address pool '" + text
+                        + "' must be like base=172.80.0.0/16,size=24, with a size of at most 29"));
     }
 
     private DnsConfig dns() {

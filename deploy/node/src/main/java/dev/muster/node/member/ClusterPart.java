@@ -17,6 +17,7 @@ import dev.muster.pki.UnlockKey;
 import dev.muster.rpc.RpcCode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -261,6 +262,16 @@ public final class ClusterPart implements AutoCloseable {
         return current.manager()
                 .map(ManagerNode::control)
                 .orElseThrow(() -> new ControlFailure(RpcCode.UNAVAILABLE, noControl(current)));
+    }
+
+    /** Whether this node is a manager, also one that is locked or not ready. */
+    public boolean hasManagerRole() {
+        try {
+            var _ = control();
+            return true;
+        } catch (ControlFailure e) {
+            return !Set.of(SwarmMessages.NO_SWARM, SwarmMessages.WORKER).contains(e.text());
+        }
     }
 
     private static String noControl(Member member) {

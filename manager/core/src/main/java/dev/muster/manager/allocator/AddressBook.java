@@ -2,6 +2,7 @@ package dev.muster.manager.allocator;
 
 import dev.muster.api.ChangeSet;
 import dev.muster.api.Network;
+import dev.muster.api.NetworkDriver;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
@@ -28,8 +29,7 @@ final class AddressBook {
 
     /** Whether this allocator assigns the network's addresses. Networks of other drivers are local to each node. */
     static boolean isOverlay(Network network) {
-        var driver = network.getSpec().getDriver().getName();
-        return driver.isEmpty() || driver.equals("overlay");
+        return NetworkDriver.OVERLAY.drives(network.getSpec());
     }
 
     /** The network's addresses; empty if it is not there or has no subnet yet. */

@@ -63,6 +63,16 @@ final class AddressPool {
         return free > keptForNodes(unplaced) ? next() : Optional.empty();
     }
 
+    /** The address that a stand-alone container asks for, with its prefix length; empty while it is in use. */
+    Optional<String> fixed(String wanted) {
+        long address = Subnet.address(wanted).orElse(-1L);
+        if (use.uses(wanted) || cursorBefore.putIfAbsent(address, cursor) != null) {
+            return Optional.empty();
+        }
+        free -= space.spans().stream().anyMatch(span -> span.contains(address)) ? 1 : 0;
+        return space.withPrefix(address);
+    }
+
     /** The next address for a task that has no node yet; empty if only those reserved for nodes are left. */
     Optional<String> forTask() {
         if (free <= keptForNodes(unplaced + 1)) {

@@ -7,6 +7,7 @@ import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Network;
+import dev.muster.api.NetworkFeatures;
 import dev.muster.api.Subnet;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.placement.HostNetworks;
@@ -117,7 +118,12 @@ final class NetworkAllocation {
                 return;
             }
         }
-        int vni = nextVni();
+        var chosen = NetworkFeatures.vni(network.getSpec());
+        if (chosen.isPresent() && !vnis.add(chosen.get())) {
+            refuse(network, "another network has the VXLAN identifier " + chosen.get());
+            return;
+        }
+        int vni = chosen.orElseGet(this::nextVni);
         var subnet6 = subnet6(network, vni);
         var problem = network.getSpec().getIpv6() ? problem6(subnet6, configs) : Optional.<String>empty();
         if (problem.isPresent()) {

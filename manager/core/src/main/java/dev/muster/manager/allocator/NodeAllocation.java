@@ -103,7 +103,8 @@ final class NodeAllocation {
             var place = container.getPlaceBuilder();
             if (place.getAddress().isEmpty()) {
                 var pool = addresses.pool(place.getNetworkId());
-                var address = pool.flatMap(AddressPool::forService);
+                var fixed = container.getFixedAddress();
+                var address = pool.flatMap(found -> fixed.isEmpty() ? found.forService() : found.fixed(fixed));
                 address.ifPresent(place::setAddress);
                 exhausted |= pool.isPresent() && address.isEmpty();
             }

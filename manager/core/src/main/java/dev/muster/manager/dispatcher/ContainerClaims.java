@@ -2,11 +2,17 @@ package dev.muster.manager.dispatcher;
 
 import dev.muster.api.AttachContainersResponse;
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.Node;
+import dev.muster.api.Subnet;
+import dev.muster.manager.placement.AddressSpace;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.NetworkUse;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -45,6 +51,7 @@ final class ContainerClaims {
                         key,
                         ContainerAttachment.newBuilder()
                                 .setRun(one.getRun())
+                                .setFixedAddress(one.getFixedAddress())
                                 .setPlace(place)
                                 .build());
             }
@@ -71,11 +78,49 @@ final class ContainerClaims {
                 answer.setRefusal("network " + reference + " not found");
             } else if (!network.get().getSpec().getAttachable()) {
                 answer.setRefusal("network " + reference + " not manually attachable: create it with --attachable");
+            } else if (!NetworkDriver.OVERLAY.drives(network.get().getSpec())) {
+                answer.setRefusal("network " + reference
+                        + " is for services: give stand-alone containers a macvlan network of this host");
             } else {
-                answer.setNetworkId(network.get().getId()).setEndpointId(endpointId(nodeId, one));
+                problemOfAddress(state, nodeId, network.get(), one, wanted)
+                        .ifPresentOrElse(
+                                answer::setRefusal,
+                                () -> answer.setNetworkId(network.get().getId())
+                                        .setEndpointId(endpointId(nodeId, one)));
             }
         }
         return response.build();
+    }
+
+    /**
+     * Why a container cannot have the address that it asks for. The allocator gives it out, so that nothing else gets
+     * it at the same moment. It may be passed on from a container of the same node that has ended.
+     */
+    private static Optional<String> problemOfAddress(
+            ClusterState state,
+            String nodeId,
+            Network network,
+            ContainerAttachment one,
+            List<ContainerAttachment> wanted) {
+        var address = one.getFixedAddress();
+        var name = network.getSpec().getAnnotations().getName();
+        if (address.isEmpty()) {
+            return Optional.empty();
+        }
+        if (Subnet.address(address)
+                .filter(number -> Subnet.text(number).equals(address))
+                .flatMap(new AddressSpace(network)::withPrefix)
+                .isEmpty()) {
+            return Optional.of("no subnet of network " + name + " has the address " + address + " for a container");
+        }
+        boolean passedOn = state.node(nodeId).stream()
+                .flatMap(node -> node.getContainersList().stream())
+                .filter(held -> held.getPlace().getNetworkId().equals(network.getId())
+                        && NetworkUse.bare(held.getPlace().getAddress()).equals(address))
+                .anyMatch(held -> held.getRun().equals(one.getRun())
+                        || wanted.stream().noneMatch(other -> other.getRun().equals(held.getRun())));
+        return Optional.of("Address already in use: " + address + " in network " + name)
+                .filter(_ -> !passedOn && state.networkUse(network.getId()).uses(address));
     }
 
     private static boolean hasProperNames(ContainerAttachment wanted) {

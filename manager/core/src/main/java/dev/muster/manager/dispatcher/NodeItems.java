@@ -6,6 +6,7 @@ import dev.muster.api.Config;
 import dev.muster.api.LoginAssignment;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.Node;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
@@ -35,6 +36,7 @@ final class NodeItems {
         if (!TaskStates.ended(task)) {
             addFiles(state, revision, items);
             addLogin(state, revision, items);
+            addMacvlans(state, task, items);
             nextRevision(state, task).ifPresent(next -> {
                 addRevision(next, items);
                 addLogin(state, next, items);
@@ -97,6 +99,22 @@ final class NodeItems {
         return task.getNextRevision() == 0
                 ? Optional.empty()
                 : state.revision(task.getServiceId(), task.getNextRevision());
+    }
+
+    /** A node has no address of its own in these networks, so they come with its tasks. */
+    private static void addMacvlans(ClusterState state, Task task, SortedMap<ItemKey, Assignment> items) {
+        for (var attachment : task.getNetworksList()) {
+            if (attachment.getAddress().isEmpty()) {
+                state.network(attachment.getNetworkId())
+                        .filter(network -> NetworkDriver.MACVLAN.drives(network.getSpec()))
+                        .ifPresent(network -> items.put(
+                                ItemKey.network(network.getId()),
+                                Assignment.newBuilder()
+                                        .setNetwork(
+                                                NetworkAssignment.newBuilder().setNetwork(forAgents(network)))
+                                        .build()));
+            }
+        }
     }
 
     private static void addRevision(ServiceRevision revision, SortedMap<ItemKey, Assignment> items) {

@@ -60,6 +60,15 @@ public final class AddressSpace {
     }
 
     /** All addresses, reserved ones too. */
+    /** The address with its prefix length, if a container may have it. It need not be in the range that is given out. */
+    public Optional<String> withPrefix(long address) {
+        return spans().stream()
+                .map(Span::subnet)
+                .filter(subnet -> subnet.first() < address && address < subnet.last() && !isReserved(address))
+                .findFirst()
+                .map(subnet -> Subnet.text(address) + "/" + subnet.prefixBits());
+    }
+
     public long size() {
         return spans.stream().mapToLong(Span::size).sum();
     }

@@ -4,6 +4,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
+import dev.muster.api.Network;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Privileges;
 import dev.muster.api.TaskSpec;
@@ -115,6 +117,17 @@ public final class HostReach {
                                 .map(mount -> "mounts the volume " + mount.getSource() + ", for which service "
                                         + revision.getServiceName() + " has named a device or a driver"))
                         .findFirst();
+    }
+
+    /** The same for a network of the cluster in which the task is directly on the wire of its host. */
+    public static Optional<String> throughNetworks(ClusterState state, TaskSpec task) {
+        return task.getNetworksList().stream()
+                .flatMap(config -> state.network(config.getTarget()).stream())
+                .map(Network::getSpec)
+                .filter(NetworkDriver.MACVLAN::drives)
+                .findFirst()
+                .map(spec ->
+                        "is in the macvlan network " + spec.getAnnotations().getName());
     }
 
     private static Stream<Mount> volumes(TaskSpec task) {

@@ -3,6 +3,7 @@ package dev.muster.manager.state;
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.GenericResource;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.PortAddresses;
 import java.util.Optional;
@@ -60,6 +61,9 @@ public final class FeatureLevels {
     /** A task that a user wants replaced: an older leader would leave it running. */
     private static final int TASK_REPLACEMENT = 7;
 
+    /** Macvlan networks, and VXLAN identifiers that users choose: an older leader would not pass them on. */
+    private static final int NETWORK_DRIVERS = 7;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -91,6 +95,11 @@ public final class FeatureLevels {
         if (change.getObject().getTask().getReplaceRequested()) {
             return TASK_REPLACEMENT;
         }
+        var network = change.getObject().getNetwork().getSpec();
+        if (NetworkDriver.MACVLAN.drives(network)
+                || NetworkFeatures.vni(network).isPresent()) {
+            return NETWORK_DRIVERS;
+        }
         if (givesRole(change, "responder")) {
             return RESPONDERS;
         }
@@ -103,7 +112,7 @@ public final class FeatureLevels {
         if (reserved.getGenericList().stream().anyMatch(GenericResource::hasNamed)) {
             return NAMED_RESERVATIONS;
         }
-        if (change.getObject().getNetwork().getSpec().getIpv6()) {
+        if (network.getIpv6()) {
             return DUAL_STACK;
         }
         if (change.getObject().getNode().getContainersCount() > 0) {
@@ -113,7 +122,7 @@ public final class FeatureLevels {
                 change.getObject().getService().getSpec().getEndpoint().getPortsList())) {
             return PORT_ADDRESSES;
         }
-        if (NetworkFeatures.encrypted(change.getObject().getNetwork().getSpec())) {
+        if (NetworkFeatures.encrypted(network)) {
             return ENCRYPTED_NETWORKS;
         }
         if (change.getObject().hasStack()) {

@@ -9,6 +9,7 @@ import dev.muster.api.Subnet;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks the IPv6 part of a network's spec. Its driver options have been checked before. Pure. */
 final class Ipv6SpecCheck {
@@ -20,7 +21,36 @@ final class Ipv6SpecCheck {
 
     private Ipv6SpecCheck() {}
 
+    /** For an overlay network, whose IPv6 addresses follow from its IPv4 addresses. */
     static void check(NetworkSpec spec) {
+        named(spec).ifPresent(config -> derived(spec, config, subnetOf(config)));
+    }
+
+    /** For a bridge or macvlan network. */
+    static void checkLocal(NetworkSpec spec) {
+        named(spec).ifPresent(config -> {
+            var subnet = subnetOf(config);
+            if (subnet.size().bitLength() <= 2) {
+                throw invalid("subnet " + subnet + " has no room for containers");
+            }
+            if (!config.getRange().isEmpty()
+                    && Ipv6Subnet.parse(config.getRange())
+                            .filter(subnet::contains)
+                            .isEmpty()) {
+                throw invalid("subnet " + subnet + " does not contain range " + config.getRange());
+            }
+            Stream.concat(Stream.of(config.getGateway()), config.getAuxiliaryMap().values().stream())
+                    .filter(text -> !text.isEmpty()
+                            && Ipv6Subnet.address(text).filter(subnet::contains).isEmpty())
+                    .findFirst()
+                    .ifPresent(text -> {
+                        throw invalid("subnet " + subnet + " does not contain " + text);
+                    });
+        });
+    }
+
+    /** The IPv6 subnet, if the spec has one and may have it. */
+    private static Optional<IpamConfig> named(NetworkSpec spec) {
         var configs = spec.getIpam().getConfigsList().stream()
                 .filter(DualStack::isIpv6)
                 .toList();
@@ -29,7 +59,7 @@ final class Ipv6SpecCheck {
                 throw invalid("subnet " + configs.getFirst().getSubnet()
                         + " needs --ipv6, or enable_ipv6: true in a stack file");
             }
-            return;
+            return Optional.empty();
         }
         if (spec.getIngress()) {
             throw SpecFailure.invalid(
@@ -42,10 +72,10 @@ final class Ipv6SpecCheck {
         if (configs.size() > 1) {
             throw invalid("a network has at most one IPv6 subnet");
         }
-        configs.forEach(config -> config(spec, config));
+        return configs.stream().findFirst();
     }
 
-    private static void config(NetworkSpec spec, IpamConfig config) {
+    private static Ipv6Subnet subnetOf(IpamConfig config) {
         var text = config.getSubnet();
         var subnet = Ipv6Subnet.parse(text).orElseThrow(() -> invalid("invalid subnet " + text));
         if (!Ipv6Subnet.address(text.substring(0, text.indexOf('/'))).equals(Optional.of(subnet.first()))) {
@@ -58,6 +88,10 @@ final class Ipv6SpecCheck {
         if (subnet.overlaps(PUBLISHED_PORTS)) {
             throw invalid("subnet " + subnet + " overlaps with " + PUBLISHED_PORTS + ", which published ports use");
         }
+        return subnet;
+    }
+
+    private static void derived(NetworkSpec spec, IpamConfig config, Ipv6Subnet subnet) {
         if (!config.getRange().isEmpty() || config.getAuxiliaryCount() > 0) {
             throw invalid(
                     "IPv6 addresses follow from the IPv4 addresses: give ranges and auxiliary addresses for the IPv4 subnet");

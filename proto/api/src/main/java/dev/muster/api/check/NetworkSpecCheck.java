@@ -6,14 +6,18 @@ import dev.muster.api.DualStack;
 import dev.muster.api.Ipam;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Names;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Subnet;
 import dev.muster.rpc.RpcCode;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Checks that a network's spec is valid in isolation and uses only supported features. Pure. */
+/** Checks that the spec of a cluster's network is valid in isolation and uses only supported features. Pure. */
 public final class NetworkSpecCheck {
     private static final String PREDEFINED_LABEL = "com.docker.swarm.predefined";
 
@@ -24,6 +28,7 @@ public final class NetworkSpecCheck {
     private static final int MAX_SUBNETS = 32;
     private static final int MAX_PREFIX = 29;
     private static final int MIN_PREFIX = 8;
+    private static final int MAX_VNI = (1 << 24) - 1;
 
     private NetworkSpecCheck() {}
 
@@ -32,19 +37,17 @@ public final class NetworkSpecCheck {
         Names.problemOfService(name).ifPresent(problem -> {
             throw SpecFailure.invalid(problem);
         });
-        if (PredefinedNetwork.of(name).isPresent()) {
-            throw new SpecFailure(RpcCode.ALREADY_EXISTS, "network with name " + name + " already exists");
-        }
-        if (spec.getAnnotations().containsLabels(PREDEFINED_LABEL)) {
-            throw new SpecFailure(
-                    RpcCode.PERMISSION_DENIED, "label " + PREDEFINED_LABEL + " is for internally created networks");
+        annotations(spec);
+        if (NetworkDriver.MACVLAN.drives(spec)) {
+            macvlan(spec);
+            return;
         }
         driver(spec);
         Ipv6SpecCheck.check(spec);
-        if (!spec.getConfigFrom().isEmpty()) {
-            throw SpecFailure.notYet("taking a network's configuration from another network");
+        if (!spec.getConfigFrom().isEmpty() || spec.getConfigOnly()) {
+            throw SpecFailure.invalid("--config-only and --config-from are for bridge and macvlan networks");
         }
-        if (!spec.getScope().isEmpty() && !spec.getScope().equals("swarm")) {
+        if (!NetworkDriver.scope(spec).equals(NetworkDriver.SWARM)) {
             throw SpecFailure.invalid("invalid scope \"" + spec.getScope() + "\": overlay networks are of swarm scope");
         }
         if (spec.getIngress() && spec.getAttachable()) {
@@ -54,26 +57,79 @@ public final class NetworkSpecCheck {
             throw SpecFailure.invalid("the ingress network has only one subnet: choose a larger one");
         }
         if (spec.hasIpam()) {
-            ipam(spec.getIpam());
+            ipam(spec.getIpam(), MAX_PREFIX);
+        }
+    }
+
+    /** What a valid spec asks for in vain. Docker stores such options too, but a misspelt one should be noticed. */
+    public static List<String> warnings(NetworkSpec spec) {
+        var known = Set.of(MTU, NetworkFeatures.ENCRYPTED, NetworkFeatures.VNI);
+        var warnings = new ArrayList<>(unused(spec, NetworkDriver.OVERLAY.drives(spec) ? known : Set.of()));
+        if (NetworkDriver.MACVLAN.drives(spec) && spec.getConfigFrom().isEmpty()) {
+            warnings.add("no task can run in this network: it needs --config-from");
+        }
+        return warnings;
+    }
+
+    static List<String> unused(NetworkSpec spec, Set<String> known) {
+        return Stream.concat(
+                        spec.getDriver().getOptionsMap().keySet().stream().filter(option -> !known.contains(option)),
+                        spec.getIpam().getDriver().getOptionsMap().keySet().stream())
+                .sorted()
+                .map(option -> "network " + spec.getAnnotations().getName() + ": the option \"" + option
+                        + "\" is stored, and has no effect")
+                .toList();
+    }
+
+    static void annotations(NetworkSpec spec) {
+        var name = spec.getAnnotations().getName();
+        if (PredefinedNetwork.of(name).isPresent()) {
+            throw new SpecFailure(RpcCode.ALREADY_EXISTS, "network with name " + name + " already exists");
+        }
+        if (spec.getAnnotations().containsLabels(PREDEFINED_LABEL)) {
+            throw new SpecFailure(
+                    RpcCode.PERMISSION_DENIED, "label " + PREDEFINED_LABEL + " is for internally created networks");
+        }
+    }
+
+    /** Each node gives out addresses by itself, so one range for all would give the same address to several tasks. */
+    private static void macvlan(NetworkSpec spec) {
+        if (!spec.getScope().equals(NetworkDriver.SWARM) || spec.getIngress() || spec.getConfigOnly()) {
+            throw SpecFailure.invalid(
+                    "a macvlan network for services needs --scope swarm, without --ingress and --config-only");
+        }
+        if (LocalNetworkCheck.isConfigured(spec)) {
+            throw SpecFailure.invalid(
+                    "a macvlan network for services takes its subnet and its options from each node:"
+                            + " create a network with --config-only and a range of its own there, and name it with --config-from");
         }
     }
 
     private static void driver(NetworkSpec spec) {
-        var driver = spec.getDriver();
-        if (!driver.getName().isEmpty() && !driver.getName().equals("overlay")) {
-            throw SpecFailure.notYet("network driver \"" + driver.getName() + "\" (only overlay is there)");
+        if (NetworkDriver.BRIDGE.drives(spec)) {
+            throw SpecFailure.invalid("a bridge network belongs to one host: services need an overlay network");
         }
-        for (var entry : driver.getOptionsMap().entrySet()) {
-            var option = entry.getKey();
-            if (option.equals(MTU)) {
-                mtu(entry.getValue());
-            } else if (!option.equals(NetworkFeatures.ENCRYPTED)) {
-                throw SpecFailure.notYet("network driver option \"" + option + "\"");
-            }
+        if (!NetworkDriver.OVERLAY.drives(spec)) {
+            throw unknownDriver(spec);
+        }
+        mtu(spec);
+        var vni = spec.getDriver().getOptionsOrDefault(NetworkFeatures.VNI, "1");
+        if (!vni.matches("[0-9]{1,8}(,[0-9]{1,8})*")
+                || NetworkFeatures.vni(spec)
+                        .filter(one -> one < 1 || one > MAX_VNI)
+                        .isPresent()) {
+            throw SpecFailure.invalid("network driver option " + NetworkFeatures.VNI + ": \"" + vni
+                    + "\" is not a number from 1 to " + MAX_VNI);
         }
     }
 
-    private static void mtu(String text) {
+    static SpecFailure unknownDriver(NetworkSpec spec) {
+        return SpecFailure.notYet(
+                "network driver \"" + NetworkDriver.word(spec) + "\" (there are overlay, bridge and macvlan)");
+    }
+
+    static void mtu(NetworkSpec spec) {
+        var text = spec.getDriver().getOptionsOrDefault(MTU, Integer.toString(MAX_MTU));
         boolean number = text.matches("[0-9]{1,5}");
         if (!number || Integer.parseInt(text) < SMALLEST_MTU || Integer.parseInt(text) > MAX_MTU) {
             throw SpecFailure.invalid("network driver option " + MTU + ": \"" + text + "\" is not a number from "
@@ -81,20 +137,18 @@ public final class NetworkSpecCheck {
         }
     }
 
-    private static void ipam(Ipam ipam) {
+    /** Checks all but the IPv6 subnets. */
+    static void ipam(Ipam ipam, int maxPrefix) {
         var driver = ipam.getDriver();
         if (!driver.getName().isEmpty() && !driver.getName().equals("default")) {
             throw SpecFailure.notYet("address management driver \"" + driver.getName() + "\"");
-        }
-        if (!driver.getOptionsMap().isEmpty()) {
-            throw SpecFailure.notYet("options of the address management driver");
         }
         if (ipam.getConfigsCount() > MAX_SUBNETS) {
             throw SpecFailure.invalid("ipam configuration: a network has at most " + MAX_SUBNETS + " subnets");
         }
         var earlier = new ArrayList<Subnet>();
         for (var config : ipam.getConfigsList()) {
-            config(config);
+            config(config, maxPrefix);
             Subnet.parse(config.getSubnet()).ifPresent(subnet -> {
                 earlier.stream().filter(subnet::overlaps).findFirst().ifPresent(other -> {
                     throw SpecFailure.invalid("ipam configuration: subnet " + subnet + " overlaps with " + other);
@@ -104,7 +158,7 @@ public final class NetworkSpecCheck {
         }
     }
 
-    private static void config(IpamConfig config) {
+    private static void config(IpamConfig config, int maxPrefix) {
         if (config.getSubnet().isEmpty()) {
             if (!config.getRange().isEmpty() || !config.getGateway().isEmpty()) {
                 throw SpecFailure.invalid("ipam configuration: a range or gateway needs a subnet");
@@ -123,9 +177,9 @@ public final class NetworkSpecCheck {
             throw SpecFailure.invalid(
                     "ipam configuration: invalid subnet " + config.getSubnet() + ": it should be " + subnet);
         }
-        if (subnet.prefixBits() > MAX_PREFIX || subnet.prefixBits() < MIN_PREFIX) {
+        if (subnet.prefixBits() > maxPrefix || subnet.prefixBits() < MIN_PREFIX) {
             throw SpecFailure.invalid("ipam configuration: invalid subnet " + subnet + ": its length must be from /"
-                    + MIN_PREFIX + " to /" + MAX_PREFIX);
+                    + MIN_PREFIX + " to /" + maxPrefix);
         }
         if (!config.getRange().isEmpty()) {
             var range = Subnet.parse(config.getRange())

@@ -112,9 +112,11 @@ public final class ServiceSpecCheck {
             if (network.getTarget().isEmpty()) {
                 throw SpecFailure.invalid("a network attachment names no network");
             }
-            if (!network.getDriverOptsMap().isEmpty()) {
-                throw SpecFailure.notYet("driver options of a service's network attachment");
-            }
+            AttachmentCheck.except(network, Set.of(), "is for stand-alone containers, not for services")
+                    .or(() -> AttachmentCheck.problem(network))
+                    .ifPresent(problem -> {
+                        throw SpecFailure.invalid(problem);
+                    });
             if (!networks.add(network.getTarget())) {
                 throw SpecFailure.invalid("network " + network.getTarget() + " is attached twice");
             }

@@ -12,6 +12,7 @@ import dev.muster.api.LetterCase;
 import dev.muster.api.ListNetworksRequest;
 import dev.muster.api.ListNetworksResponse;
 import dev.muster.api.Network;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.NodeState;
@@ -42,7 +43,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Overlay networks. The allocator assigns their addresses, and also deletes networks that are pending deletion. */
+/** The networks of the cluster. The allocator assigns their addresses, and also deletes networks that are pending deletion. */
 public final class Networks {
     private static final Set<String> FILTERS = Set.of("id", "name", "label", "driver", "scope", "type", "dangling");
     private static final Set<String> TYPES = Set.of("custom", "builtin");
@@ -81,6 +82,11 @@ public final class Networks {
                 throw ControlFailure.exists("ingress network (" + present.getId() + ") is already present");
             });
         }
+        NetworkFeatures.vni(spec)
+                .filter(vni -> state.networks().values().stream().anyMatch(other -> other.getVni() == vni))
+                .ifPresent(vni -> {
+                    throw ControlFailure.precondition("another network has the VXLAN identifier " + vni);
+                });
         requireNoOverlap(state, spec);
         DualStack.named(spec)
                 .flatMap(subnet -> Ipv6Subnets.conflict(state, subnet))
@@ -114,9 +120,12 @@ public final class Networks {
 
     /** Warnings about behaviour that the user may not expect. */
     public static List<String> warnings(ClusterState state, NetworkSpec spec) {
-        return conflicts(state, spec)
-                .map(conflict -> "network " + spec.getAnnotations().getName() + ": " + conflict
-                        + ": its containers cannot reach hosts in that subnet")
+        return Stream.concat(
+                        NetworkSpecCheck.warnings(spec).stream(),
+                        conflicts(state, spec)
+                                .map(conflict ->
+                                        "network " + spec.getAnnotations().getName() + ": " + conflict
+                                                + ": its containers cannot reach hosts in that subnet"))
                 .toList();
     }
 
@@ -184,9 +193,8 @@ public final class Networks {
         return filters.prefix("id", network.getId())
                 && filters.any("name", value -> lowerName.contains(LetterCase.lower(value)))
                 && filters.labels("label", annotations.getLabelsMap())
-                && filters.exact(
-                        "driver", predefined ? network.getSpec().getDriver().getName() : "overlay")
-                && filters.exact("scope", predefined ? "local" : "swarm")
+                && filters.exact("driver", NetworkDriver.word(network.getSpec()))
+                && filters.exact("scope", NetworkDriver.scope(network.getSpec()))
                 && filters.word("type", predefined ? "builtin" : "custom", TYPES)
                 && filters.any("dangling", value -> isTrue(value) == (!predefined && unused.test(network)));
     }

@@ -13,7 +13,9 @@ public record ReachingServices(ClusterState state) {
     /** For a new image. */
     public Optional<String> byImage(String service) {
         var task = Lookup.service(state, service).getSpec().getTask();
-        return HostReach.of(task).or(() -> HostReach.throughVolumes(state, task));
+        return HostReach.of(task)
+                .or(() -> HostReach.throughVolumes(state, task))
+                .or(() -> HostReach.throughNetworks(state, task));
     }
 
     /**

@@ -1,0 +1,116 @@
+package dev.muster.api.check;
+
+import dev.muster.api.DualStack;
+import dev.muster.api.NetworkDriver;
+import dev.muster.api.NetworkFeatures;
+import dev.muster.api.NetworkSpec;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Checks the spec of a network of one host: a bridge, a macvlan network, or the configuration of one. Pure. */
+public final class LocalNetworkCheck {
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,127}");
+
+    /** The names of links that the kernel and nftables take as they are. */
+    private static final String LINK = "[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,14}";
+
+    /** Room for the gateway and one container. */
+    private static final int MAX_PREFIX = 30;
+
+    private static final Set<String> BRIDGE_OPTIONS = Set.of(
+            NetworkFeatures.MTU,
+            NetworkDriver.BRIDGE_NAME,
+            NetworkDriver.ICC,
+            NetworkDriver.MASQUERADE,
+            NetworkDriver.HOST_BINDING);
+    private static final Set<String> MACVLAN_OPTIONS =
+            Set.of(NetworkFeatures.MTU, NetworkDriver.PARENT, NetworkDriver.MACVLAN_MODE);
+
+    /** The options on which Docker acts and Muster does not, each with the value that applies anyway. */
+    private static final Map<String, String> UNSUPPORTED = Map.of(
+            "com.docker.network.bridge.gateway_mode_ipv4", "nat",
+            "com.docker.network.bridge.gateway_mode_ipv6", "nat",
+            "com.docker.network.bridge.inhibit_ipv4", "false",
+            "com.docker.network.bridge.trusted_host_interfaces", "",
+            "com.docker.network.container_iface_prefix", "eth",
+            "com.docker.network.host_ipv4", "",
+            "com.docker.network.host_ipv6", "");
+
+    private LocalNetworkCheck() {}
+
+    /** Checks a spec as a user gave it. One that takes its configuration from another network is checked again with it. */
+    public static void check(NetworkSpec spec) {
+        var name = spec.getAnnotations().getName();
+        if (!NAME.matcher(name).matches() || name.equals("default")) {
+            throw SpecFailure.invalid(
+                    "invalid network name \"" + name + "\": it must match " + NAME + ", and not be \"default\"");
+        }
+        NetworkSpecCheck.annotations(spec);
+        if (spec.getIngress() || (NetworkDriver.OVERLAY.drives(spec) && !spec.getConfigOnly())) {
+            throw SpecFailure.invalid("overlay networks, and the ingress network, are of swarm scope");
+        }
+        if (spec.getConfigFrom().isEmpty()) {
+            configuration(spec);
+        } else if (isConfigured(spec) || spec.getConfigOnly()) {
+            throw SpecFailure.invalid(
+                    "a network with --config-from takes its subnets and its options from there: leave them out");
+        }
+    }
+
+    static boolean isConfigured(NetworkSpec spec) {
+        return spec.getIpv6()
+                || spec.getDriver().getOptionsCount() > 0
+                || spec.getIpam().getConfigsList().stream().anyMatch(config -> config.getSerializedSize() > 0);
+    }
+
+    /** Checks the options and the subnets. */
+    public static void configuration(NetworkSpec spec) {
+        boolean macvlan = NetworkDriver.MACVLAN.drives(spec);
+        if (!macvlan && !NetworkDriver.BRIDGE.drives(spec) && !spec.getConfigOnly()) {
+            throw NetworkSpecCheck.unknownDriver(spec);
+        }
+        NetworkSpecCheck.mtu(spec);
+        NetworkSpecCheck.ipam(spec.getIpam(), MAX_PREFIX);
+        Ipv6SpecCheck.checkLocal(spec);
+        new TreeMap<>(spec.getDriver().getOptionsMap()).forEach((option, value) -> option(spec, option, value));
+        if (macvlan && !spec.getConfigOnly()) {
+            if (spec.getDriver().getOptionsOrDefault(NetworkDriver.PARENT, "").isEmpty()) {
+                throw SpecFailure.invalid("a macvlan network needs an interface of the host: --opt parent=eth0");
+            }
+            if (DualStack.subnets(spec.getIpam().getConfigsList()).isEmpty()) {
+                throw SpecFailure.invalid("a macvlan network needs the subnet of its parent: --subnet 192.168.1.0/24");
+            }
+        }
+    }
+
+    private static void option(NetworkSpec spec, String option, String value) {
+        if (!UNSUPPORTED.getOrDefault(option, value).equals(value)) {
+            throw SpecFailure.notYet("network driver option " + option + "=" + value);
+        }
+        var expected = switch (option) {
+            case NetworkDriver.BRIDGE_NAME, NetworkDriver.PARENT ->
+                value.matches(LINK) ? "" : "the name of an interface, of at most 15 characters";
+            case NetworkDriver.ICC, NetworkDriver.MASQUERADE ->
+                NetworkDriver.isOn(spec, option).isPresent() ? "" : "true or false";
+            case NetworkDriver.HOST_BINDING -> AttachmentCheck.isIpv4(value) ? "" : "an IPv4 address";
+            case NetworkDriver.MACVLAN_MODE ->
+                value.matches("|bridge|private|vepa|passthru") ? "" : "bridge, private, vepa or passthru";
+            default -> "";
+        };
+        if (!expected.isEmpty()) {
+            throw SpecFailure.invalid("network driver option " + option + ": \"" + value + "\" is not " + expected);
+        }
+    }
+
+    /** What a valid spec asks for in vain. */
+    public static List<String> warnings(NetworkSpec spec) {
+        var known = new HashSet<>(UNSUPPORTED.keySet());
+        known.addAll(NetworkDriver.MACVLAN.drives(spec) ? Set.of() : BRIDGE_OPTIONS);
+        known.addAll(NetworkDriver.BRIDGE.drives(spec) ? Set.of() : MACVLAN_OPTIONS);
+        return NetworkSpecCheck.unused(spec, known);
+    }
+}
