@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -60,7 +61,10 @@ final class JsonLog implements AutoCloseable {
         return directory.resolve(PREFIX + generation);
     }
 
-    /** A link to the file that is being written, with the name that Docker gives that file. */
+    /**
+     * The file that is being written, under the name that Docker gives it. A hard link, because collectors such as
+     * Filebeat skip symbolic links.
+     */
     static Path current(Path directory) {
         return directory.resolve(directory.getFileName() + "-json.log");
     }
@@ -82,17 +86,32 @@ final class JsonLog implements AutoCloseable {
     }
 
     private FileChannel open(long number) throws IOException {
-        if (recipe.driver().getName().isEmpty() || recipe.driver().getName().equals("json-file")) {
-            var link = directory.resolve("link.new");
-            Files.deleteIfExists(link);
-            Files.createSymbolicLink(link, file(directory, number).getFileName());
-            Files.move(link, current(directory), StandardCopyOption.ATOMIC_MOVE);
+        var path = file(directory, number);
+        if (Files.notExists(path)) {
+            Files.createFile(path);
         }
-        return FileChannel.open(
-                file(directory, number),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.APPEND);
+        if (recipe.driver().getName().isEmpty() || recipe.driver().getName().equals("json-file")) {
+            link(path);
+        }
+        return FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
+    }
+
+    /** Renames the earlier link as Docker does: by this event, collectors know to finish that file and open the next. */
+    private void link(Path path) throws IOException {
+        var current = current(directory);
+        var previous = directory.resolve(current.getFileName() + ".1");
+        if (Files.isRegularFile(current, LinkOption.NOFOLLOW_LINKS)) {
+            if (Files.isSameFile(current, path)) {
+                return;
+            }
+            Files.move(current, previous, StandardCopyOption.ATOMIC_MOVE);
+        }
+        Files.deleteIfExists(current);
+        Files.createLink(current, path);
+        if (recipe.rotation().maxFiles() == 1 || recipe.rotation().compress()) {
+            // The link would keep a deleted file on the disk.
+            Files.deleteIfExists(previous);
+        }
     }
 
     long generation() {

@@ -25,6 +25,8 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way from spool files, which these tests write as the script would, to readers. */
 class LogSpoolTest {
@@ -208,6 +210,31 @@ class LogSpoolTest {
         try (LogSpool spool = open()) {
             await(() -> readAll(spool).size() == 4);
             assertThat(readAll(spool)).containsExactly("1\n", "2\n", "half\n", "5\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void collectorsSeeARegularFileThatIsRenamedWhenItIsFull(int maxFiles) throws Exception {
+        var driver = DEFAULT.toBuilder().putOptions("max-size", "300k").putOptions("max-file", "" + maxFiles);
+        Path current = directory.resolve("c1/c1-json.log");
+        try (LogSpool spool = open()) {
+            spool.prepare("c1", driver.build(), TestLogs.ORIGIN);
+        }
+        // Released versions have left a symbolic link.
+        Files.delete(current);
+        Files.createSymbolicLink(current, Path.of("json.1"));
+
+        try (LogSpool spool = open();
+                var collector = Files.newBufferedReader(current)) {
+            assertThat(Files.isSymbolicLink(current)).isFalse();
+            write("out." + FIRST, ("x".repeat(1000) + "\n").repeat(400));
+            readAll(spool);
+
+            assertThat(Files.readAllLines(current))
+                    .isNotEmpty()
+                    .hasSize(400 - (int) collector.lines().count());
+            assertThat(Files.exists(directory.resolve("c1/c1-json.log.1"))).isEqualTo(maxFiles > 1);
         }
     }
 
