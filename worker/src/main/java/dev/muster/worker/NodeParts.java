@@ -78,7 +78,12 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
 
     static ContainerdImages openImages(WorkerConfig config, TimeAndRandomness sources, ContainerdDaemon daemon) {
         var work = config.runDir().resolve("images");
-        makeDirectory(work);
+        try {
+            // Images are mounted there, and other users may pass through the run directory.
+            Files.setPosixFilePermissions(Files.createDirectories(work), PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not make " + work, e);
+        }
         return new ContainerdImages(
                 daemon.connect(),
                 new RegistryClient(new RegistryHosts(config.registries()), sources.nanoTime()),

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ public final class ImageRoots {
         this.directory = directory;
         try {
             Files.createDirectories(directory);
+            // Other users must not reach the files of images, some of which have the setuid bit.
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             try (DirectoryStream<Path> left = Files.newDirectoryStream(directory)) {
                 left.forEach(ImageRoots::unmount);
             }
