@@ -76,10 +76,10 @@ class ComposeNetworksTest {
 
     @Test
     void namesMustersDirectoryForABindOfDockers() {
-        assertThat(Stacks.service("volumes: [/var/lib/docker/volumes:/v, /var/lib/docker-x:/x]")
+        assertThat(Stacks.service("volumes: [//var/lib/docker/volumes:/v, /var/lib/docker-x:/x]")
                         .parsed()
                         .warnings())
                 .containsExactly(
-                        "f1.yml:1:42: /var/lib/docker/volumes has nothing of Muster: volumes are in /var/lib/muster/volumes");
+                        "f1.yml:1:42: //var/lib/docker/volumes is a path of Docker: use /var/lib/muster/volumes, unless the node has the package muster-docker");
     }
 }

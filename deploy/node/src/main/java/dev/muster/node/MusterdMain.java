@@ -2,6 +2,7 @@ package dev.muster.node;
 
 import dev.muster.api.ShownText;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.api.container.DockerDirectory;
 import dev.muster.node.api.DashboardSite;
 import dev.muster.node.api.LocalApi;
 import dev.muster.node.api.RemoteApi;
@@ -9,6 +10,7 @@ import dev.muster.node.host.BuildFacts;
 import dev.muster.node.host.CarrierWatch;
 import dev.muster.node.host.DaemonFile;
 import dev.muster.node.host.DaemonOptions;
+import dev.muster.node.host.DockerLinks;
 import dev.muster.node.host.Host;
 import dev.muster.node.member.ClusterPart;
 import dev.muster.node.metrics.MetricsRoutes;
@@ -86,6 +88,10 @@ public final class MusterdMain {
         TimeAndRandomness sources = new TimeAndRandomness(
                 InstantSource.system(), System::nanoTime, new SplittableRandom(), new SecureRandom());
         LocalApi api = LocalApi.open(options);
+        if (options.replaceDocker) {
+            DockerLinks.make(Path.of(DockerDirectory.PATH), options.dataDir)
+                    .forEach(problem -> LOG.log(System.Logger.Level.WARNING, problem));
+        }
         Host host = Host.start(options, build, sources);
         ClusterPart part = new ClusterPart(host);
         MetricsRoutes pages = new MetricsRoutes(host, part);

@@ -26,6 +26,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -39,7 +41,7 @@ import java.util.function.Supplier;
  * Serves one {@link Handler}. Thread-safe. The server has its own event loop for I/O, and each request has a virtual
  * thread. Listeners for different groups of users are separate servers, so that one cannot delay the other.
  *
- * <p>A unix socket is for root only (mode 0600, set before anyone can connect), and its clients may do everything.
+ * <p>A unix socket is for root and at most one group (set before anyone can connect), and its clients may do everything.
  * Connections from a network are limited in number ({@link ConnectionLimits}), and are closed if they send no request.
  */
 public final class HttpServer implements AutoCloseable {
@@ -54,12 +56,18 @@ public final class HttpServer implements AutoCloseable {
         this.protocol = new HttpProtocol(root, handlers);
     }
 
+    /** Listens on a unix socket that only its owner may use. */
+    public void listen(Path socket) {
+        listen(socket, Optional.empty());
+    }
+
     /**
      * Listens on a unix socket; a stale socket file is replaced.
      *
+     * @param group may use the socket too
      * @throws UncheckedIOException when the path is in use by a live listener, too long, or not writable
      */
-    public synchronized void listen(Path socket) {
+    public synchronized void listen(Path socket, Optional<GroupPrincipal> group) {
         // Bind in a private directory: a new socket is open to everyone until its mode is set.
         Path privateDirectory = socket.resolveSibling(".new");
         Path temporary = privateDirectory.resolve("s");
@@ -76,7 +84,11 @@ public final class HttpServer implements AutoCloseable {
                     EpollServerDomainSocketChannel::new,
                     new DomainSocketAddress(temporary.toString()),
                     channel -> serve(channel, Optional.empty()));
-            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
+            var file = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
+            if (group.isPresent()) {
+                file.setGroup(group.get());
+            }
+            file.setPermissions(PosixFilePermissions.fromString(group.isPresent() ? "rw-rw----" : "rw-------"));
             Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);
             Files.delete(privateDirectory);
         } catch (IOException e) {

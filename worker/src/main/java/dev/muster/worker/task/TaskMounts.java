@@ -90,7 +90,11 @@ final class TaskMounts {
             throw TaskFailure.fatal("invalid bind mount source, must be an absolute path: " + mount.getSource());
         }
         if (!Files.exists(source)) {
-            if (!mount.getBind().getCreateMountpoint()) {
+            // An empty directory in the place of a link would let a tool run and find nothing.
+            boolean lacksLink = DockerDirectory.link(mount.getSource())
+                    .filter(link -> Files.notExists(Path.of(link)))
+                    .isPresent();
+            if (lacksLink || !mount.getBind().getCreateMountpoint()) {
                 throw TaskFailure.fatal("invalid bind mount source, source path not found: " + mount.getSource()
                         + DockerDirectory.advice(
                                         mount.getSource(),

@@ -361,7 +361,7 @@ class PreparationTest {
         hostname | {{oops}}            | expanding hostname failed: template: in {{oops}}: function "oops" not defined
         image    | a//b                | "a//b" is not a valid repository/tag: '' is no part of a repository's name: lower case, digits, . _ - between
         bind     | /no/such/path       | invalid bind mount source, source path not found: /no/such/path
-        bind     | /var/lib/docker/volumes/none | invalid bind mount source, source path not found: /var/lib/docker/volumes/none (volumes are in /
+        bind     | /var/lib/docker/volumes/none | invalid bind mount source, source path not found: /var/lib/docker/volumes/none (use /
         hostname | {{if ne .Task.ID "0123456789abcdefghijklmno"}}a b{{end}} | invalid hostname "a b": use letters, digits, '-' and '_', with single dots between the parts
         bind     | relative            | invalid bind mount source, must be an absolute path: relative
         volume   | a/b                 | create a/b: "a/b" includes invalid characters for a local volume name, only "[a-zA-Z0-9][a-zA-Z0-9_.-]" are allowed. If you intended to pass a host directory, use absolute path

@@ -116,7 +116,7 @@ final class SshConnection implements Connection {
         String hint = words.contains("not found")
                 ? "\nThat host needs the muster command in the PATH of its ssh sessions"
                 : words.contains("Permission denied for the socket")
-                        ? "\nLog in as root there, or use a client certificate over TCP"
+                        ? "\nLog in as root or as a member of the socket's group, or use a client certificate over TCP"
                         : "";
         return new UnreachableFailure("Cannot connect to the Muster daemon at " + address + ": "
                 + (words.isEmpty() ? "no answer" : words) + hint);

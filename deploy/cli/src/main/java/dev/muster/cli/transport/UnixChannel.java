@@ -62,7 +62,7 @@ final class UnixChannel implements Connection {
         String reason = String.valueOf(failure.getMessage());
         if (reason.contains("Permission denied")) {
             return new UnreachableFailure("Permission denied for the socket of the Muster daemon at " + address
-                    + ": run the command as root");
+                    + ": run the command as root, or as a member of the socket's group (musterd --group)");
         }
         return new UnreachableFailure("Cannot connect to the Muster daemon at " + address
                 + ". Is the musterd daemon running? Start it with 'systemctl start musterd' or 'musterd', or name"

@@ -14,14 +14,19 @@ import dev.muster.node.metrics.MetricsRoutes;
 import dev.muster.worker.container.SocketMounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The API on this host's own socket, for root. The socket opens before any container starts, because containers may
+ * The API on this host's own socket, for root and one group. The socket opens before any container starts, because containers may
  * mount it. Requests wait until the daemon is ready.
  */
 public final class LocalApi implements AutoCloseable {
@@ -39,7 +44,14 @@ public final class LocalApi implements AutoCloseable {
         try {
             Files.createDirectories(
                     options.runDir, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x--x")));
-            api.http.listen(socket);
+            var group = group(options);
+            if (group.isPresent()) {
+                // Systemd closes the directory at each start. What is in it has permissions of its own.
+                var permissions = Files.getPosixFilePermissions(options.runDir);
+                permissions.addAll(PosixFilePermissions.fromString("-----x--x"));
+                Files.setPosixFilePermissions(options.runDir, permissions);
+            }
+            api.http.listen(socket, group);
             Path docker = socket.resolveSibling("docker.sock");
             Files.deleteIfExists(docker);
             Files.createSymbolicLink(docker, socket.getFileName());
@@ -50,6 +62,25 @@ public final class LocalApi implements AutoCloseable {
             throw new UncheckedIOException("cannot prepare " + socket + ": " + e.getMessage(), e);
         }
         return api;
+    }
+
+    /** Only a group that the operator has named must exist. */
+    private static Optional<GroupPrincipal> group(DaemonOptions options) throws IOException {
+        if (options.group == null && !options.replaceDocker) {
+            return Optional.empty();
+        }
+        String name = Objects.requireNonNullElse(options.group, "docker");
+        try {
+            return Optional.of(
+                    FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByGroupName(name));
+        } catch (UserPrincipalNotFoundException e) {
+            String problem = "there is no group " + name + ": create it with 'groupadd --system " + name + "'";
+            if (options.group != null) {
+                throw new IOException(problem, e);
+            }
+            LOG.log(System.Logger.Level.WARNING, "only root can use the socket, because " + problem);
+            return Optional.empty();
+        }
     }
 
     /**

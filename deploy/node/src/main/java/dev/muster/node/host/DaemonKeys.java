@@ -115,6 +115,7 @@ final class DaemonKeys {
             case "data-root" ->
                 throw new IllegalArgumentException(
                         "names Docker's own data: remove it, and give Muster another directory with --data-dir");
+            case "group" -> add(key, text(value).isEmpty() ? "root" : text(value));
             case "tls", "tlsverify" -> truth(value);
             case "ip-forward-no-drop" -> add(key, truth(value) ? "true" : "");
             case "debug" -> add("log-level", truth(value) ? "DEBUG" : "");

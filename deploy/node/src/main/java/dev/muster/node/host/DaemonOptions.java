@@ -73,6 +73,20 @@ public final class DaemonOptions {
             description = "Make another link to the control socket, such as /var/run/docker.sock; may be repeated.")
     public List<Path> socketLinks = List.of();
 
+    @Option(
+            names = "--group",
+            paramLabel = "NAME|GID",
+            description = "Let this group use the control socket. Its members can become root on every node that this"
+                    + " one manages (default: none; docker with --replace-docker).")
+    @Nullable
+    public String group;
+
+    @Option(
+            names = "--replace-docker",
+            description = "Make the links volumes and containers in /var/lib/docker, unless Docker's data is there, and"
+                    + " let the group docker use the control socket. The package muster-docker sets this.")
+    public boolean replaceDocker;
+
     @Mixin
     public DashboardOptions dashboard = new DashboardOptions();
 

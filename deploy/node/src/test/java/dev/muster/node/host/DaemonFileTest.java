@@ -42,7 +42,7 @@ class DaemonFileTest {
              "registry-mirrors": ["https://mirror.example.com/"], "insecure-registries": ["http://old:5000", "10.0.0.0/8"],
              "hosts": ["fd://", "tcp://0.0.0.0:2376"], "tlsverify": true, "labels": ["zone=a=b"], "log-level": "warn",
              "node-generic-resources": ["gpu=a", "gpu=b"], "proxies": {"https-proxy": "http://p:3128"},
-             "metrics-addr": "0.0.0.0:9323", "dns": null}""", "--raft-port", "9");
+             "metrics-addr": "0.0.0.0:9323", "dns": null, "group": "ops"}""", "--raft-port", "9");
 
         var defaults = options.containers.defaults();
         assertThat(defaults.log(Driver.newBuilder().putOptions("max-file", "5").build())
@@ -63,6 +63,8 @@ class DaemonFileTest {
         assertThat(registries.environment().get("HTTPS_PROXY")).isEqualTo("http://p:3128");
         assertThat(options.egressSubnet).isEqualTo("172.80.0.0/24");
         assertThat(options.socketLinks).containsExactly(Path.of("/var/run/docker.sock"));
+        assertThat(options.group).isEqualTo("ops");
+        assertThat(read("{\"group\": \"\"}").group).isEqualTo("root");
         assertThat(options.dockerAddress).isEqualTo("0.0.0.0:2376");
         assertThat(options.labels).isEqualTo(Map.of("zone", "a=b"));
         assertThat(options.genericResources).containsExactly("gpu=a", "gpu=b");

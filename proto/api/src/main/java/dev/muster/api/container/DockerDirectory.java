@@ -1,28 +1,47 @@
 package dev.muster.api.container;
 
+import java.util.Map;
 import java.util.Optional;
 
-/** Advice for bind mounts of Docker's data directory, in which tools look for volumes, logs and layers. Pure. */
+/** Docker's data directory, in which tools look for volumes, logs and layers, and advice for bind mounts of it. Pure. */
 public final class DockerDirectory {
+    public static final String PATH = "/var/lib/docker";
+
+    /** The links that muster-docker provides there, and their targets in Muster's data directory. */
+    public static final Map<String, String> LINKS = Map.of("volumes", "volumes", "containers", "logs");
 
     private DockerDirectory() {}
 
+    /** The path of the link that a bind mount's source needs; empty if it needs none. */
+    public static Optional<String> link(String source) {
+        return linkName(source).map(name -> PATH + "/" + name);
+    }
+
     /** The warning for a bind mount's source, with the default directory of nodes; empty for other sources. */
     public static Optional<String> warning(String source) {
-        return advice(source, "/var/lib/muster").map(advice -> source + " has nothing of Muster: " + advice);
+        String finding = link(source).isPresent() ? " is a path of Docker: " : " has nothing of Muster: ";
+        return advice(source, "/var/lib/muster").map(advice -> source + finding + advice);
     }
 
     /** What to use instead of the source on a node with this data directory; empty for other sources. */
     public static Optional<String> advice(String source, String dataDirectory) {
-        if (source.matches("/var/lib/docker/volumes(/.*)?")) {
-            return Optional.of("volumes are in " + dataDirectory + "/volumes");
+        if (!isIn(source, PATH)) {
+            return Optional.empty();
         }
-        if (source.matches("/var/lib/docker/containers(/.*)?")) {
-            return Optional.of(
-                    "Muster's data is in " + dataDirectory + "; read logs through the socket, or use a log driver");
-        }
-        return source.matches("/var/lib/docker(/.*)?")
-                ? Optional.of("Muster's data is in " + dataDirectory)
-                : Optional.empty();
+        return Optional.of(linkName(source)
+                .map(name -> "use " + dataDirectory + "/" + LINKS.get(name)
+                        + ", unless the node has the package muster-docker")
+                .orElse("Muster's data is in " + dataDirectory));
+    }
+
+    private static Optional<String> linkName(String source) {
+        return LINKS.keySet().stream()
+                .filter(name -> isIn(source, PATH + "/" + name))
+                .findAny();
+    }
+
+    /** Portainer's instructions begin the path with two slashes. */
+    private static boolean isIn(String source, String directory) {
+        return (source + "/").replaceAll("/+", "/").startsWith(directory + "/");
     }
 }
