@@ -67,11 +67,13 @@ is "restart musterd.service " "$(cat "$host/calls")" "asked of systemd by the in
 
 # Install muster-docker in place of Docker, then remove it.
 cp "$2" "$host/docker.deb"
+install -D /dev/null "$host/var/lib/docker/volumes/metadata.db"
 on_copy dpkg --force-depends --force-conflicts --force-overwrite --install /docker.deb
 is "$(chroot "$host" /usr/bin/muster --version)" "$(chroot "$host" /usr/bin/docker --version)" "the docker command"
 is muster/docker.sock "$(chroot "$host" readlink /var/run/docker.sock)" "Docker's socket"
 on_copy dpkg --remove muster-docker
 [ ! -L "$host/run/docker.sock" ] || die "Docker's socket outlives muster-docker"
+[ -e "$host/var/lib/docker/volumes/metadata.db" ] || die "muster-docker has removed Docker's data"
 
 # A user has stopped the daemon, which leaves containerd running, and then removes the package.
 rm "$host/calls"

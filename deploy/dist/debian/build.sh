@@ -54,15 +54,19 @@ package_scripts() {
     for script in preinst postinst prerm postrm; do install -m 755 "$dist/debian/$script" "$package/DEBIAN/"; done
 }
 
-# Docker's command and socket, as links to Muster's.
+# Docker's command, socket and unit, as links to Muster's.
 docker_files() {
+    local script
     mkdir -p "$package/usr/bin" "$package/usr/share/doc" "$package/usr/share/man/man1" "$package/usr/lib/tmpfiles.d"
     ln -s muster "$package/usr/bin/docker"
     ln -s muster "$package/usr/share/doc/muster-docker"
     ln -s muster.1.gz "$package/usr/share/man/man1/docker.1.gz"
     echo 'L+ /run/docker.sock - - - - muster/docker.sock' >"$package/usr/lib/tmpfiles.d/muster-docker.conf"
-    install_file 755 "$dist/debian/docker.postinst" DEBIAN/postinst
-    install_file 755 "$dist/debian/docker.postrm" DEBIAN/postrm
+    # The alias brings along the drop-ins that were written for Docker. This one comes last, in case they start dockerd.
+    install_file 644 "$dist/debian/docker.conf" lib/systemd/system/musterd.service.d/zz-muster-docker.conf
+    ln -s musterd.service "$package/lib/systemd/system/docker.service"
+    install_file 644 "$dist/debian/docker.lintian-overrides" usr/share/lintian/overrides/muster-docker
+    for script in preinst postinst postrm; do install_file 755 "$dist/debian/docker.$script" "DEBIAN/$script"; done
 }
 
 # The packages of the system's libraries that the runtime and Netty are linked with. They depend on who has built the JDK.

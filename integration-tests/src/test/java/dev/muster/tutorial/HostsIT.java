@@ -171,6 +171,29 @@ class HostsIT {
         assertThat(onEachHost(DAEMON)).isEqualTo(restarted);
     }
 
+    @Test
+    @Order(6)
+    void musterDockerProvidesDockersGroupUnitAndDirectories() {
+        assertThat(cluster.type(1, DAEMON.replace("musterd", "docker")).ok())
+                .isEqualTo(cluster.type(1, DAEMON).ok());
+        assertThat(cluster.type(1, "runuser -u nobody -- /usr/bin/docker ps").err())
+                .contains("Permission denied");
+        cluster.type(1, "runuser -u nobody -g docker -- env HOME=/nonexistent /usr/bin/docker ps")
+                .ok();
+        assertThat(cluster.type(1, "find /run/muster -mindepth 1 -maxdepth 1 -type d -perm /o=rwx -printf '%f '")
+                        .ok())
+                .isEqualTo("containerd");
+
+        String tool = "muster run --rm -v /var/lib/docker/volumes:/v -v /var/lib/docker/containers:/c busybox:1.36 ";
+        cluster.type(1, "muster run --name writer -v data:/data busybox:1.36 sh -c 'echo kept >/data/f; echo said'")
+                .ok();
+        assertThat(cluster.type(1, tool + "sh -c 'cat /v/data/_data/f /c/*/*-json.log'")
+                        .ok())
+                .startsWith("kept\n")
+                .contains("{\"log\":\"said\\n\"");
+        assertThat(cluster.type(2, tool + "true").err()).contains("use /var/lib/muster/", "muster-docker");
+    }
+
     /** In the arguments, {@code %2$s} is the address of host 2. */
     private Run add(String arguments) {
         return cluster.type(1, "muster node add " + arguments.formatted("", cluster.address(2), cluster.address(3)));
