@@ -83,10 +83,17 @@ class DockerImagesIT {
     @Order(3)
     void archivesTakeImagesAlong() {
         String id = type("docker inspect --type image --format '{{.Id}}' " + OWN);
-        type("docker save -o /tmp/tool.tar " + OWN + " && muster save busybox | gzip >/tmp/busybox.tar.gz");
+        type("docker save -o /tmp/tool.tar " + OWN
+                + " && muster save --platform $(uname -m) busybox | gzip >/tmp/busybox.tar.gz");
+        assertThat(run("docker save --platform linux/s390x -o /tmp/none.tar busybox")
+                        .err())
+                .contains("this node has busybox for linux/", "not for linux/s390x");
         assertThat(type("docker rmi " + OWN)).isEqualTo("Untagged: " + OWN);
+        assertThat(run("muster load --platform linux/s390x -i /tmp/tool.tar").err())
+                .contains("images for linux/s390x do not run on this node");
         assertThat(run("docker inspect --type image " + OWN).exit()).isEqualTo(1);
-        assertThat(type("docker load -i /tmp/tool.tar")).endsWith("Loaded image: " + OWN);
+        assertThat(type("docker load --platform linux/$(uname -m) -i /tmp/tool.tar"))
+                .endsWith("Loaded image: " + OWN);
         assertThat(type("docker inspect --type image --format '{{.Id}}' " + OWN))
                 .isEqualTo(id);
         assertThat(cluster.type(3, "muster load -i /tmp/busybox.tar.gz").ok()).endsWith("Loaded image: busybox:latest");

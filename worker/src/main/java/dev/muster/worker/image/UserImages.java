@@ -141,13 +141,15 @@ public final class UserImages {
                 .toList();
     }
 
-    /** Fails unless images for the platform run here. */
-    private void checkPlatform(String platform) {
-        var wanted = Architectures.parse(platform);
+    private static ImagePlatform platform(String text) {
+        var wanted = Architectures.parse(text);
         String[] words = wanted.getArchitecture().split("/", 2);
-        if (parts.node()
-                .rank(ImagePlatform.of(wanted.getOs(), words[0], words.length == 2 ? words[1] : ""))
-                .isEmpty()) {
+        return ImagePlatform.of(wanted.getOs(), words[0], words.length == 2 ? words[1] : "");
+    }
+
+    /** Fails unless images for the platform run here. */
+    public void checkPlatform(String platform) {
+        if (parts.node().rank(platform(platform)).isEmpty()) {
             throw new ImageFailure(
                     Kind.WRONG_PLATFORM,
                     "images for " + platform + " do not run on this node, which is " + parts.node());
@@ -175,6 +177,20 @@ public final class UserImages {
             return pushed;
         } finally {
             parts.records().closeLease(lease);
+        }
+    }
+
+    /** Fails unless this node keeps these images for the platform. It keeps one platform of each. */
+    public void checkPlatform(String platform, List<String> texts) {
+        List<Image> all = parts.records().all();
+        for (String text : texts) {
+            for (ImageFinder.Found found : findAll(all, text)) {
+                ImagePlatform kept = read(found.digest()).configuration().platform();
+                if (!kept.equals(platform(platform))) {
+                    throw new ImageFailure(
+                            Kind.NOT_FOUND, "this node has " + text + " for " + kept + ", not for " + platform);
+                }
+            }
         }
     }
 

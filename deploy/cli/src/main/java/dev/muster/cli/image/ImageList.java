@@ -29,6 +29,7 @@ final class ImageList {
 
     private static Flags flags() {
         return new Flags()
+                .bool("all", 'a', "Show all images. This is the default: Muster has no intermediate ones")
                 .bool("digests", "Show digests")
                 .filter()
                 .format()
@@ -39,7 +40,10 @@ final class ImageList {
     private static int run(Invocation invocation) {
         var texts = new ArrayList<>(invocation.list("filter"));
         invocation.operands().forEach(name -> texts.add("reference=" + name));
-        var route = ImageCommands.IMAGES.part("json").filters(Filters.of(texts));
+        var route = ImageCommands.IMAGES
+                .part("json")
+                .with("all", invocation.is("all"))
+                .filters(Filters.of(texts));
         List<JsonValue> images = invocation.get(route).items();
         boolean whole = invocation.is("no-trunc");
         if (Listing.isQuiet(invocation)) {

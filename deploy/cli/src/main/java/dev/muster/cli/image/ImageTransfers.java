@@ -1,11 +1,13 @@
 package dev.muster.cli.image;
 
+import dev.muster.api.Architectures;
 import dev.muster.api.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.json.Json;
 import dev.muster.cli.progress.TransferProgress;
 import dev.muster.cli.transport.Route;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Commands that transfer images: {@code muster pull}, {@code push}, {@code save}, {@code load} and {@code import}. */
 public final class ImageTransfers {
@@ -126,7 +130,9 @@ public final class ImageTransfers {
                 "save",
                 "[OPTIONS] IMAGE [IMAGE...]",
                 "Write images into a tar archive",
-                () -> new Flags().text("output", 'o', "File to write, instead of standard output"),
+                () -> new Flags()
+                        .text("output", 'o', "File to write, instead of standard output")
+                        .text("platform", "Fail unless the node has the images for this platform"),
                 ImageTransfers::save);
     }
 
@@ -135,7 +141,7 @@ public final class ImageTransfers {
         if (file.isEmpty() && invocation.console().terminal().out()) {
             throw new CommandFailure("cowardly refusing to save to a terminal. Use the -o flag or redirect");
         }
-        Route route = ImageCommands.IMAGES.part("get");
+        Route route = ImageCommands.IMAGES.part("get").with("platform", platformJson(invocation));
         for (String name : invocation.operands()) {
             route = route.with("names", name);
         }
@@ -158,6 +164,18 @@ public final class ImageTransfers {
         } finally {
             delete(beside);
         }
+    }
+
+    /** {@code --platform} as the routes of archives take it; empty if it is not given. */
+    private static String platformJson(Invocation invocation) {
+        String text = invocation.text("platform");
+        if (text.isEmpty()) {
+            return "";
+        }
+        var platform = Architectures.parse(text);
+        String[] words = platform.getArchitecture().split("/", 2);
+        return Json.compact(new TreeMap<>(Map.of(
+                "os", platform.getOs(), "architecture", words[0], "variant", words.length == 2 ? words[1] : "")));
     }
 
     private static void copy(InputStream body, OutputStream out) throws IOException {
@@ -186,13 +204,17 @@ public final class ImageTransfers {
                 "Load images from a tar archive",
                 () -> new Flags()
                         .text("input", 'i', "File to read, instead of standard input")
+                        .text("platform", "Platform of the images: must run on this node")
                         .quiet("Show no progress"),
                 invocation -> {
                     String file = invocation.text("input");
                     if (file.isEmpty() && invocation.console().terminal().in()) {
                         throw new CommandFailure("requested load from stdin, but stdin is empty");
                     }
-                    Route route = ImageCommands.IMAGES.part("load").with("quiet", invocation.is("quiet"));
+                    Route route = ImageCommands.IMAGES
+                            .part("load")
+                            .with("quiet", invocation.is("quiet"))
+                            .with("platform", platformJson(invocation));
                     return send(invocation, route, file.isEmpty() ? STANDARD_INPUT : file);
                 });
     }

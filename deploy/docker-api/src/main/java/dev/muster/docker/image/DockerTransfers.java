@@ -1,5 +1,6 @@
 package dev.muster.docker.image;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ImageReference;
 import dev.muster.docker.request.DockerJson;
@@ -160,6 +161,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
 
     private void load(DockerRequest request) throws IOException {
         boolean quiet = request.isOn("quiet");
+        List<String> platforms = platforms(request);
         // Docker's clients look for the error of a load among its messages.
         ProgressStream.serve(request, false, messages -> {
             PullProgress progress = quiet
@@ -169,14 +171,33 @@ public record DockerTransfers(UserImages images, HostEvents events) {
                             messages.count(shortId(layer), "Loading layer", done, total);
                         }
                     };
-            List<String> loaded =
-                    received(request, () -> images.load(request.exchange().body(), progress));
+            List<String> loaded = received(request, () -> {
+                platforms.forEach(images::checkPlatform);
+                return images.load(request.exchange().body(), progress);
+            });
             for (String name : loaded) {
                 events.image("load", name, name);
                 String what = name.startsWith("sha256:") ? "Loaded image ID: " : "Loaded image: ";
                 messages.send(DockerJson.object().put("stream", what + name + "\n"));
             }
         });
+    }
+
+    /** The platforms of {@code save} and {@code load}, which come as JSON, in the form linux/arm/v7. */
+    private static List<String> platforms(DockerRequest request) {
+        return request.exchange().queryAll("platform").stream()
+                .filter(text -> !text.isEmpty())
+                .map(DockerTransfers::platform)
+                .toList();
+    }
+
+    private static String platform(String text) {
+        JsonNode json = DockerJson.parseOrMissing(text);
+        if (!json.hasNonNull("os") || !json.hasNonNull("architecture")) {
+            throw new HttpFailure(400, "invalid platform " + text + ": expected JSON with os and architecture");
+        }
+        String variant = json.path("variant").asText("");
+        return json.get("os").asText() + "/" + json.get("architecture").asText() + (variant.isEmpty() ? "" : "/" + variant);
     }
 
     /** Consumes the body of a request. */
@@ -230,6 +251,7 @@ public record DockerTransfers(UserImages images, HostEvents events) {
         if (names.isEmpty()) {
             throw new HttpFailure(400, "names must say which images are wanted");
         }
+        platforms(request).forEach(platform -> images.checkPlatform(platform, names));
         try (ImageArchive archive = images.save(names)) {
             OutputStream out = request.exchange().stream(200, "application/x-tar");
             archive.writeTo(out);

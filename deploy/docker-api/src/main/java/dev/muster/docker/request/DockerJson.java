@@ -23,6 +23,15 @@ public final class DockerJson {
         return MAPPER.createArrayNode();
     }
 
+    /** A missing node if the text is not JSON. */
+    public static JsonNode parseOrMissing(String text) {
+        try {
+            return MAPPER.readTree(text);
+        } catch (IOException _) {
+            return MAPPER.missingNode();
+        }
+    }
+
     /** The same as {@link #bytes}, as a string. */
     public static String text(JsonNode json) {
         try {
