@@ -9,6 +9,7 @@ import dev.muster.cli.command.CommandTree;
 import dev.muster.cli.command.CommandTree.Branch;
 import dev.muster.cli.completion.CompletionCommand;
 import dev.muster.cli.completion.Completions;
+import dev.muster.cli.compose.ComposeCommand;
 import dev.muster.cli.console.Console;
 import dev.muster.cli.container.ContainerCommands;
 import dev.muster.cli.container.InspectCommand;
@@ -89,6 +90,7 @@ public final class Muster {
         Map<String, Supplier<Command>> commands = new TreeMap<>();
         commands.put("audit", AuditCommand::command);
         commands.put("completion", CompletionCommand::command);
+        commands.put("compose", ComposeCommand::command);
         commands.put("dashboard", DashboardCommand::command);
         commands.put("events", EventsCommand::command);
         commands.put("info", InfoCommand::command);

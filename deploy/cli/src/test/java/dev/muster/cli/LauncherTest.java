@@ -80,6 +80,28 @@ class LauncherTest {
     }
 
     @Test
+    void composeGetsItsArgumentsAndTheChosenDaemon() throws IOException, InterruptedException {
+        program(".docker/cli-plugins/docker-compose", """
+            #!/bin/sh
+            echo "$* host=$DOCKER_HOST context=$DOCKER_CONTEXT $(cat)"
+            exit 7
+            """);
+
+        Run run = withoutLocale("""
+            unset DOCKER_CONFIG DOCKER_CERT_PATH MUSTER_HOST MUSTER_CONTEXT
+            export DOCKER_HOST=unix:///other DOCKER_CONTEXT=other
+            echo input | muster -H node-1:2376 --tlsverify --tlscacert /ca.pem compose -f a.yml --help
+            muster context create prod --docker host=ssh://node-2 >/dev/null 2>&1
+            muster --context prod compose ls </dev/null
+            """);
+
+        assertThat(run).isEqualTo(new Run(7, """
+            --tlsverify --tlscacert /ca.pem -f a.yml --help host=tcp://node-1:2376 context= input
+            ls host= context=prod\s
+            """, ""));
+    }
+
+    @Test
     void aCredentialHelperGetsTheCallersLocaleAndIsHeard() throws IOException, InterruptedException {
         program("bin/docker-credential-x", "#!/bin/sh\necho \"log in again, ${LC_ALL-no locale}\" >&2\nexit 1\n");
         program(".docker/config.json", "{\"credsStore\":\"x\",\"auths\":{\"r.test\":{}}}");

@@ -57,7 +57,10 @@ public record Command(
         return new Command(name, aliases, usage, summary, min, max, interspersed, flags, exitCodes, action);
     }
 
-    /** Words after the first argument are not parsed as flags: they are the command line of another program. */
+    /**
+     * Words after the first argument are not parsed as flags: they are the command line of another program. If the
+     * command has no flags, that is true for all words, even {@code --help}.
+     */
     public Command flagsFirst() {
         return new Command(name, aliases, usage, summary, minOperands, maxOperands, false, flags, exitCodes, action);
     }

@@ -9,7 +9,6 @@ import java.util.Map;
 final class CommandHints {
 
     private static final Map<String, String> INSTEAD = Map.ofEntries(
-            Map.entry("compose", "muster stack deploy -c FILE STACK"),
             Map.entry("up", "muster stack deploy -c FILE STACK"),
             Map.entry("down", "muster stack rm STACK"),
             Map.entry("service restart", "muster service update --force SERVICE"),

@@ -133,12 +133,15 @@ public final class CommandTree {
 
     private int run(Command command, String path, List<String> words, Arguments global, Console console) {
         Flags flags = command.flags().get();
+        boolean passesAll = !command.interspersed() && flags.all().isEmpty();
         try {
-            if (asksForHelp(command, flags, words)) {
+            if (!passesAll && asksForHelp(command, flags, words)) {
                 console.out().print(new Help(console.terminal().columns()).ofCommand(path, command, flags));
                 return 0;
             }
-            Arguments arguments = FlagParser.parse(flags, command.interspersed(), words);
+            Arguments arguments = passesAll
+                    ? new Arguments(flags, Map.of(), words)
+                    : FlagParser.parse(flags, command.interspersed(), words);
             checkNumber(command, path, arguments.rest().size());
             try (var daemon = new Daemon(() -> finder.find(global, console), console.nanos())) {
                 return command.action().run(new Invocation(path, command, global, arguments, console, daemon));
