@@ -70,3 +70,16 @@ answers() {
 
 # ipv6_in FILE: the IPv6 address among its lines, without the length of the prefix.
 ipv6_in() { grep : "$1" | cut -d/ -f1; }
+
+# page CONTAINER URL: what the container gets there, or "closed".
+page() { "$CLIENT" exec "$1" timeout 1 wget -qO- "http://$2/hostname" 2>/dev/null || echo closed; }
+
+# serve NAME OPTION...: a container that answers with its name on port 80.
+serve() {
+    name=$1
+    shift
+    "$CLIENT" run -d --init -l served --name "$name" --hostname "$name" "$@" busybox httpd -f -h /etc >/dev/null
+}
+
+# The first three numbers of the addresses of the hosts.
+lan() { hostname -I | cut -d' ' -f1 | cut -d. -f1-3; }

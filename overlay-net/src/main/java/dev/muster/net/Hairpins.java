@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Lets the containers of this host reach its host-mode ports. A container's port on the egress bridge is isolated
- * unless it publishes such a port and the {@link EgressTable} is in force. The overlay calls this class under its lock.
+ * unless it publishes such a port, or has links, and the {@link EgressTable} is in force. The overlay calls this class under its lock.
  */
 final class Hairpins implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Hairpins.class.getName());

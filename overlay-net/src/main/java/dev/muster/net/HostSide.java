@@ -30,6 +30,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,6 +278,7 @@ final class HostSide implements AutoCloseable {
     void link(Set<HostTable.Link> all) {
         if (!all.equals(linked)) {
             linked = all;
+            hairpins.follow(egress.gateway().address(), publishers());
             apply();
         }
     }
@@ -318,9 +320,11 @@ final class HostSide implements AutoCloseable {
         hairpins.repair(egress.gateway().address(), publishers());
     }
 
+    /** The containers that get translated packets from their own bridge: requests for their ports, or replies over their links. */
     private Set<Ipv4> publishers() {
-        return hostPorts.values().stream()
-                .map(HostTable.Target::address)
+        return Stream.concat(
+                        hostPorts.values().stream().map(HostTable.Target::address),
+                        linked.stream().map(HostTable.Link::from))
                 .filter(egress.gateway()::contains)
                 .collect(Collectors.toSet());
     }

@@ -387,11 +387,6 @@ public final class Overlay implements AutoCloseable {
         return Preflight.of(config);
     }
 
-    /** Throws {@link OverlayException} if another program, such as Docker's swarm, uses the cluster's data path port. */
-    public static void requireFreePort(OverlayConfig config) {
-        Preflight.ofPort(config).forEach(PreflightFinding::throwIfFatal);
-    }
-
     /** Removes everything that any overlay with this configuration has made. None may be open. */
     public static void destroyAll(OverlayConfig config) {
         Removal.all(config);

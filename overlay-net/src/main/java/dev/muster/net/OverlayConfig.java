@@ -82,6 +82,11 @@ public record OverlayConfig(
                 runDir, prefix, underlayAddress, vxlanPort, subnet, resolvConf, hostNetns, permissions);
     }
 
+    /** Throws {@link OverlayException} if another program, such as Docker's swarm, uses the cluster's data path port. */
+    public void requireFreePort() {
+        Preflight.ofPort(this).forEach(PreflightFinding::throwIfFatal);
+    }
+
     NetworkNamespace openHost() {
         return hostNetns.map(NetworkNamespace::open).orElseGet(NetworkNamespace::ofThisProcess);
     }

@@ -96,7 +96,10 @@ final class SandboxBuilder {
     /** Creates the whole sandbox. If a step fails, nothing remains. */
     ResolverSockets build(SandboxRecord record) {
         try {
-            return pins.create(PIN_PREFIX + record.spec().id(), inside -> build(record, inside));
+            return pins.create(
+                    PIN_PREFIX + record.spec().id(),
+                    record.spec().local().getUserNamespace(),
+                    inside -> build(record, inside));
         } catch (RuntimeException e) {
             unplug(record, _ -> true);
             throw e;

@@ -15,6 +15,7 @@ import dev.muster.worker.journal.Records;
 import dev.muster.worker.log.Deliveries;
 import dev.muster.worker.log.LogSpool;
 import dev.muster.worker.metrics.CountedRuntime;
+import dev.muster.worker.mount.UserNamespace;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
 import dev.muster.worker.runtime.containerd.ContainerdRuntime;
 import dev.muster.worker.runtime.containerd.KeptContainers;
@@ -57,6 +58,7 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
         var services = new NodeServices(
                 new NodeFacts(host.hostname(), "linux", host.architecture()),
                 host.allowsPrivileged(),
+                config.defaults().ids().map(ids -> UserNamespace.open(config.usersDir(), ids)),
                 config.defaults(),
                 new CountedRuntime(runtime, meters),
                 images,

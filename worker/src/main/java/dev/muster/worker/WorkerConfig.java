@@ -2,7 +2,6 @@ package dev.muster.worker;
 
 import dev.muster.api.GenericResource;
 import dev.muster.net.EgressSubnet;
-import dev.muster.net.Overlay;
 import dev.muster.net.OverlayConfig;
 import dev.muster.worker.image.RegistrySettings;
 import dev.muster.worker.runtime.containerd.ContainerdConfig;
@@ -71,6 +70,11 @@ public record WorkerConfig(
         }
     }
 
+    /** Where the user namespace of containers is pinned. */
+    Path usersDir() {
+        return runDir.resolve("users").toAbsolutePath();
+    }
+
     ContainerdConfig containerdConfig() {
         var own = ContainerdConfig.privateOne(dataDir, runDir, cgroupParent);
         return new ContainerdConfig(
@@ -85,7 +89,7 @@ public record WorkerConfig(
 
     /** Throws {@code OverlayException} if this host cannot have networks with that data path port. */
     public void requireDataPathPort(String address, int port) {
-        Overlay.requireFreePort(overlayConfig(address, port));
+        overlayConfig(address, port).requireFreePort();
     }
 
     OverlayConfig overlayConfig(String underlayAddress, int vxlanPort) {

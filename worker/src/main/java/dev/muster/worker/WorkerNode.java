@@ -1,6 +1,5 @@
 package dev.muster.worker;
 
-import dev.muster.api.ContainerCounts;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
@@ -13,7 +12,6 @@ import dev.muster.api.PruneNodeRequest;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.api.channel.NodeCall;
-import dev.muster.containerd.images.ListImagesRequest;
 import dev.muster.http.Handler;
 import dev.muster.net.Overlay;
 import dev.muster.net.OverlayConfig;
@@ -32,6 +30,7 @@ import dev.muster.worker.image.UserImages;
 import dev.muster.worker.metrics.ContainerMetrics;
 import dev.muster.worker.metrics.DeviceMetrics;
 import dev.muster.worker.metrics.WrittenBytes;
+import dev.muster.worker.mount.UserNamespace;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import dev.muster.worker.runtime.containerd.ContainerdDaemon;
@@ -55,7 +54,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The worker half of a node. {@link #start} adopts everything that an earlier process left, before any manager is
@@ -67,8 +65,6 @@ public final class WorkerNode implements AutoCloseable {
 
     /** Containers get their grace periods; what is left then is killed. */
     private static final Duration LEAVING_TIMEOUT = Duration.ofSeconds(30);
-
-    private static final Duration IMAGE_LIST_TIMEOUT = Duration.ofSeconds(10);
 
     private final WorkerConfig config;
     private final TimeAndRandomness sources;
@@ -307,24 +303,12 @@ public final class WorkerNode implements AutoCloseable {
 
     /** The security features that confine containers here, in the format of Docker's API. */
     public List<String> securityOptions() {
-        return HostProbe.securityOptions();
+        return HostProbe.securityOptions(services.users().isPresent());
     }
 
-    public String containerdVersion() {
-        return client.version(IMAGE_LIST_TIMEOUT);
-    }
-
-    /** Counts all local containers. Throws {@link RuntimeFailure} if containerd does not answer. */
-    public ContainerCounts containerCounts() {
-        var counts = ContainerCounts.newBuilder();
-        for (var container : containers.onDisk()) {
-            switch (container.phase()) {
-                case RUNNING -> counts.setRunning(counts.getRunning() + 1);
-                case PAUSED -> counts.setPaused(counts.getPaused() + 1);
-                case EMPTY, CREATED, ENDED -> counts.setStopped(counts.getStopped() + 1);
-            }
-        }
-        return counts.build();
+    /** What containerd tells about itself and its content. */
+    public Inventory inventory() {
+        return new Inventory(client, containers);
     }
 
     /**
@@ -361,15 +345,6 @@ public final class WorkerNode implements AutoCloseable {
         }
     }
 
-    /** How many different images are here. Throws {@link RuntimeFailure} if containerd does not answer. */
-    public int imageCount() {
-        var listed = client.call("list images", () -> client.images().list(ListImagesRequest.getDefaultInstance()));
-        return listed.getImagesList().stream()
-                .map(image -> image.getTarget().getDigest())
-                .collect(Collectors.toSet())
-                .size();
-    }
-
     /** For a host shutdown: ends the session, then stops each container as its service specifies. */
     public synchronized void stopContainers() {
         agent.close();
@@ -401,6 +376,7 @@ public final class WorkerNode implements AutoCloseable {
      */
     public synchronized void clearHost() {
         daemon.end();
+        UserNamespace.clear(config.usersDir(), true);
         destroyNetworks();
     }
 

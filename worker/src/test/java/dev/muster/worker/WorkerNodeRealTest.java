@@ -171,8 +171,8 @@ class WorkerNodeRealTest {
     private void inspectOnDisk() throws Exception {
         var status = status(1);
         assertThat(status.getContainer().getPid()).isPositive();
-        assertThat(worker.containerCounts().getRunning()).isEqualTo(2);
-        assertThat(worker.imageCount()).isEqualTo(1);
+        assertThat(worker.inventory().containerCounts().getRunning()).isEqualTo(2);
+        assertThat(worker.inventory().imageCount()).isEqualTo(1);
         for (var root : List.of(home.resolve("data/journal"), home.resolve("data/tasks"), home.resolve("data/logs"))) {
             try (var files = Files.walk(root)) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
@@ -282,7 +282,7 @@ class WorkerNodeRealTest {
         assertThat(worker.volumes().list()).hasSize(1);
         assertThat(worker.connected()).isFalse();
         assertThat(worker.clearImages(Duration.ZERO)).isNotEmpty();
-        assertThat(worker.imageCount()).isZero();
+        assertThat(worker.inventory().imageCount()).isZero();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.muster.net.link;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -62,22 +63,47 @@ public final class NamespacePins {
      * @param body runs on a thread inside the new namespace; gets the namespace by its pin
      */
     public <T> T create(String name, Body<T> body) {
+        return create(name, "", body);
+    }
+
+    /** @param owner the path of the user namespace that owns it; empty: the host's */
+    public <T> T create(String name, String owner, Body<T> body) {
         var pin = path(name);
         return NetworkNamespace.onFreshThread(name, (Supplier<T>) () -> {
-            Libc.unshare();
             try {
+                if (owner.isEmpty()) {
+                    Libc.unshare();
+                } else {
+                    enterNew(owner);
+                }
                 Files.write(pin, new byte[0]);
                 Libc.mount(THIS_THREAD, pin.toString(), Libc.MS_BIND);
                 try (var namespace = NetworkNamespace.open(pin)) {
                     return body.inside(namespace);
                 }
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot create " + pin, e);
+                throw new UncheckedIOException("cannot create " + pin + ": " + e.getMessage(), e);
             } catch (RuntimeException e) {
                 remove(name);
                 throw e;
             }
         });
+    }
+
+    /** A process with several threads cannot enter a user namespace, so a small one makes the network namespace there. */
+    private static void enterNew(String owner) throws IOException {
+        var holder = new ProcessBuilder("nsenter", "--user=" + owner, "unshare", "--net", "sh", "-c", "echo; exec cat")
+                .start();
+        try (var _ = holder.getOutputStream();
+                var output = holder.getInputStream();
+                var errors = holder.getErrorStream()) {
+            if (output.read() < 0) {
+                throw new IOException(new String(errors.readAllBytes(), StandardCharsets.UTF_8).strip());
+            }
+            try (var made = NetworkNamespace.open(Path.of("/proc/" + holder.pid() + "/ns/net"))) {
+                Libc.setns(made.fd());
+            }
+        }
     }
 
     public NetworkNamespace open(String name) {

@@ -1,6 +1,7 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.RestartPolicy;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneSpec;
@@ -90,15 +91,13 @@ public final class Containers {
                 () -> new ContainerFailure(Kind.UNSUPPORTED, "this node has no stand-alone containers"));
     }
 
-    /** Makes a stand-alone container, and returns its id. */
-    public String create(StandaloneSpec spec) throws InterruptedException {
+    /** Makes a stand-alone container. Another one that it names in vain is not "not found": clients would pull the image. */
+    public CreateContainerResponse create(StandaloneSpec spec) throws InterruptedException {
         return standalones()
                 .create(
                         spec,
-                        other -> find(other)
-                                // Not 404, which clients take for a missing image.
-                                .orElseThrow(() -> ContainerFailure.invalid("No such container: " + other))
-                                .mounts());
+                        other ->
+                                find(other).orElseThrow(() -> ContainerFailure.invalid("No such container: " + other)));
     }
 
     public ContainerEvents events(TaskContainer container) {

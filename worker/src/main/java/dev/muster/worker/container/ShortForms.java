@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * Expands the short forms in a stand-alone container's spec: {@code -v}, {@code --tmpfs}, {@code --security-opt}. Pure.
  */
 final class ShortForms {
+    static final String SELINUX_LABEL = "label[:=](user|role|type|level|filetype):.+";
+
     private ShortForms() {}
 
     /** @param mountsOf the mounts of another container, each volume with its name */
@@ -114,6 +116,7 @@ final class ShortForms {
             case "apparmor=unconfined" -> privileges.setApparmorDisabled(true);
             case "seccomp=unconfined" -> privileges.setSeccomp(Privileges.Seccomp.SECCOMP_UNCONFINED);
             case "apparmor=docker-default", "apparmor=muster-default", "seccomp=builtin", "label=disable" -> {}
+            case String label when label.matches(SELINUX_LABEL) -> {}
             case String profile
             when profile.startsWith("seccomp={") ->
                 privileges

@@ -8,6 +8,7 @@ import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.check.AttachmentCheck;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.net.plan.BridgeAddresses;
 import dev.muster.net.plan.BridgeNetwork;
 import dev.muster.worker.task.TaskNames;
@@ -66,11 +67,14 @@ record StandaloneNetworks(StandaloneParts parts, StandaloneContainer now) {
     /** Refuses settings that the network does not take. One that this host does not have may still be created. */
     void check(NetworkAttachmentConfig config) {
         AttachmentCheck.problem(config)
-                .or(() -> PredefinedNetwork.of(config.getTarget())
-                        .flatMap(network -> AttachmentCheck.except(
+                .or(() -> isBuiltIn(config.getTarget())
+                        ? AttachmentCheck.except(
                                 config,
-                                network == PredefinedNetwork.BRIDGE ? Set.of("--mac-address", "--link") : Set.of(),
-                                "needs a network that you have created")))
+                                id(config.getTarget()).equals(PredefinedNetwork.BRIDGE.id())
+                                        ? Set.of("--mac-address", "--link")
+                                        : Set.of(),
+                                "needs a network that you have created")
+                        : Optional.empty())
                 .ifPresent(StandaloneNetworks::refuse);
         local(config.getTarget()).ifPresent(network -> {
             if (network.getSpec().getConfigOnly()) {
@@ -108,8 +112,12 @@ record StandaloneNetworks(StandaloneParts parts, StandaloneContainer now) {
     }
 
     boolean isOverlay(NetworkAttachment place) {
-        return PredefinedNetwork.of(place.getNetworkId()).isEmpty()
-                && local(place.getNetworkId()).isEmpty();
+        return !isBuiltIn(place.getNetworkId()) && local(place.getNetworkId()).isEmpty();
+    }
+
+    private static boolean isBuiltIn(String reference) {
+        return PredefinedNetwork.of(reference).isPresent()
+                || SharedNamespaces.container(reference).isPresent();
     }
 
     private String run() {

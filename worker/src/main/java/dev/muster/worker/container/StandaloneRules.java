@@ -5,6 +5,7 @@ import dev.muster.api.PortAddresses;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.container.HealthTests;
+import dev.muster.api.container.SharedNamespaces;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -39,6 +40,7 @@ final class StandaloneRules {
                 !spec.getAutoRemove() || policy.isEmpty() || policy.equals("no"),
                 "a container that is removed at its end (--rm) cannot have a restart policy");
         limits(spec.getLimits());
+        KernelSettingsRules.problem(spec).ifPresent(problem -> require(false, problem));
         HealthTests.problem(spec.getContainer().getHealthcheck()).ifPresent(problem -> require(false, problem));
         require(
                 spec.getTmpfsMap().keySet().stream().noneMatch(target -> target.matches("/+")),
@@ -57,9 +59,11 @@ final class StandaloneRules {
         }
     }
 
-    /** Whether the container uses neither the network "host" nor the network "none". */
+    /** Whether the container uses neither the network "host", nor the network "none", nor that of another container. */
     static boolean hasOwnNetwork(StandaloneSpec spec) {
-        return !isIn(spec, PredefinedNetwork.HOST) && !isIn(spec, PredefinedNetwork.NONE);
+        return !isIn(spec, PredefinedNetwork.HOST)
+                && !isIn(spec, PredefinedNetwork.NONE)
+                && SharedNamespaces.networkOwner(spec).isEmpty();
     }
 
     static boolean isIn(StandaloneSpec spec, PredefinedNetwork network) {

@@ -1,8 +1,8 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GeneratedNames;
 import dev.muster.api.Ids;
-import dev.muster.api.Mount;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PredefinedNetwork;
@@ -12,6 +12,7 @@ import dev.muster.api.StandaloneSpec;
 import dev.muster.api.Timestamps;
 import dev.muster.api.container.ContainerRules;
 import dev.muster.api.container.NameRules;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.task.StopOrder;
 import dev.muster.worker.task.TaskNames;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,19 +82,16 @@ public final class Standalones implements AutoCloseable {
         return Optional.ofNullable(byKey.get(key));
     }
 
-    /** Creates a container and returns its id. */
-    String create(StandaloneSpec asked, Function<String, List<Mount>> mountsOf) throws InterruptedException {
+    /** @param others finds the containers that the spec names */
+    CreateContainerResponse create(StandaloneSpec asked, Function<String, TaskContainer> others)
+            throws InterruptedException {
         var image = images.apply(asked.getContainer().getImage());
-        var spec = withDefaults(asked, image);
-        StandaloneRules.check(spec);
+        var named = withDefaults(asked, image);
+        StandaloneRules.check(named);
+        var spec = withIds(named, name -> others.apply(name).id());
         var key = TaskNames.STANDALONE + Ids.create(random);
-        var container = ShortForms.expand(spec, mountsOf).toBuilder();
-        if (container.getHostname().isEmpty()) {
-            container.setHostname(
-                    StandaloneRules.isIn(spec, PredefinedNetwork.HOST)
-                            ? parts.node().facts().hostname()
-                            : TaskNames.shortId(TaskNames.containerId(key)));
-        }
+        var container = ShortForms.expand(spec, name -> others.apply(name).mounts()).toBuilder();
+        container.setHostname(hostname(spec, key, others));
         ContainerRules.problem(container.build())
                 .or(() -> NameRules.problems(spec.getContainer(), spec.getNetworksList()).stream()
                         .findFirst())
@@ -107,7 +106,7 @@ public final class Standalones implements AutoCloseable {
                 .setCreatedAt(Timestamps.of(parts.node().clock().instant()));
         var work = new StandaloneWork(parts, made.build());
         spec.getNetworksList().forEach(work.networks()::check);
-        made.setContainer(work.steps().completed(image));
+        made.setContainer(work.steps().completed(image, spec.getKernel()));
         var one = new Standalone(parts, this, made.build());
         claim(spec.getName());
         try (var _ = one.lockExisting()) {
@@ -120,7 +119,40 @@ public final class Standalones implements AutoCloseable {
             one.remove(false, true);
             throw e;
         }
-        return one.work().id();
+        return CreateContainerResponse.newBuilder()
+                .setId(one.work().id())
+                .addAllWarnings(KernelSettingsRules.warnings(spec, parts.kept().hasCgroup2()))
+                .build();
+    }
+
+    /** The containers whose namespaces it shares are kept by their ids, as in Docker, because names can change. */
+    private static StandaloneSpec withIds(StandaloneSpec named, UnaryOperator<String> id) {
+        var spec = named.toBuilder();
+        spec.getNetworksBuilderList()
+                .forEach(config -> config.setTarget(SharedNamespaces.renamed(config.getTarget(), id)));
+        if (named.hasKernel()) {
+            spec.getKernelBuilder()
+                    .setPidMode(SharedNamespaces.renamed(named.getKernel().getPidMode(), id))
+                    .setIpcMode(SharedNamespaces.renamed(named.getKernel().getIpcMode(), id));
+        }
+        return spec.build();
+    }
+
+    private String hostname(StandaloneSpec spec, String key, Function<String, TaskContainer> others) {
+        var given = spec.getContainer().getHostname();
+        var ofHost = parts.node().facts().hostname();
+        boolean sharesName = spec.getKernel().getUtsMode().equals(SharedNamespaces.HOST);
+        if (sharesName && !given.isEmpty() && !given.equals(ofHost)) {
+            throw ContainerFailure.invalid("--hostname cannot be combined with --uts host");
+        }
+        if (!given.isEmpty()) {
+            return given;
+        }
+        return sharesName || StandaloneRules.isIn(spec, PredefinedNetwork.HOST)
+                ? ofHost
+                : SharedNamespaces.networkOwner(spec)
+                        .map(owner -> others.apply(owner).spec().getHostname())
+                        .orElse(TaskNames.shortId(TaskNames.containerId(key)));
     }
 
     private StandaloneSpec withDefaults(StandaloneSpec asked, ImageHandle image) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
+import dev.muster.worker.mount.IdRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -80,13 +81,13 @@ public record FileStatus(int mode, int uid, int gid, long size, Instant modified
         return type().equals(Optional.of(FileType.CHARACTER_DEVICE)) && device == 0;
     }
 
-    TarEntry entry(String name, FileType type, String link) {
+    TarEntry entry(IdRange ids, String name, FileType type, String link) {
         return new TarEntry(
                 name,
                 type,
                 mode & PERMISSIONS,
-                Integer.toUnsignedLong(uid),
-                Integer.toUnsignedLong(gid),
+                ids.inside(Integer.toUnsignedLong(uid), ids.firstUid()),
+                ids.inside(Integer.toUnsignedLong(gid), ids.firstGid()),
                 type == FileType.FILE ? size : 0,
                 modified,
                 link,

@@ -4,6 +4,7 @@ import dev.muster.tar.FileNames;
 import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarWriter;
 import dev.muster.worker.mount.HeldPath;
+import dev.muster.worker.mount.IdRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,11 +23,13 @@ public final class TreeReader {
     private static final int MAX_HARD_LINKS = 100_000;
 
     private final TarWriter out;
+    private final IdRange ids;
     private final Set<Path> mounted;
     private final Map<Object, String> named = new HashMap<>();
 
     /** @param mounted the paths in the container that are left empty */
-    public TreeReader(TarWriter out, Set<Path> mounted) {
+    public TreeReader(TarWriter out, Set<Path> mounted, IdRange ids) {
+        this.ids = ids;
         this.out = out;
         this.mounted = Set.copyOf(mounted);
     }
@@ -41,7 +44,7 @@ public final class TreeReader {
         if (place.name().equals(".")) {
             var status = place.status().orElseThrow();
             if (!entry.isEmpty()) {
-                out.add(status.entry(entry + "/", FileType.DIRECTORY, ""), InputStream.nullInputStream());
+                out.add(status.entry(ids, entry + "/", FileType.DIRECTORY, ""), InputStream.nullInputStream());
             }
             below(place.directory(), entry, inside);
         } else {
@@ -70,7 +73,7 @@ public final class TreeReader {
             case DIRECTORY -> {
                 try (var held = directory.child(name).orElse(null)) {
                     if (held != null) {
-                        out.add(status.entry(entry + "/", FileType.DIRECTORY, ""), InputStream.nullInputStream());
+                        out.add(status.entry(ids, entry + "/", FileType.DIRECTORY, ""), InputStream.nullInputStream());
                         if (!hidden) {
                             below(held, entry, inside);
                         }
@@ -80,14 +83,14 @@ public final class TreeReader {
             case SYMBOLIC_LINK -> link(path, status, entry);
             case FILE -> file(directory, name, status, entry, hidden);
             case CHARACTER_DEVICE, BLOCK_DEVICE, PIPE, HARD_LINK ->
-                out.add(status.entry(entry, status.type().get(), ""), InputStream.nullInputStream());
+                out.add(status.entry(ids, entry, status.type().get(), ""), InputStream.nullInputStream());
         }
     }
 
     private void link(Path path, FileStatus status, String entry) throws IOException {
         try {
             var target = FileNames.text(Files.readSymbolicLink(path));
-            out.add(status.entry(entry, FileType.SYMBOLIC_LINK, target), InputStream.nullInputStream());
+            out.add(status.entry(ids, entry, FileType.SYMBOLIC_LINK, target), InputStream.nullInputStream());
         } catch (NoSuchFileException e) {
             // The file was removed meanwhile.
             named.remove(status.id());
@@ -98,7 +101,7 @@ public final class TreeReader {
             throws IOException {
         var before = status.names() > 1 ? named.get(status.id()) : null;
         if (before != null) {
-            out.add(status.entry(entry, FileType.FILE, "").linkedTo(before), InputStream.nullInputStream());
+            out.add(status.entry(ids, entry, FileType.FILE, "").linkedTo(before), InputStream.nullInputStream());
             return;
         }
         // Hold the file, so that it cannot be replaced by a pipe on which opening would block.
@@ -107,7 +110,7 @@ public final class TreeReader {
                 return;
             }
             try (var content = new ZeroPadded(Files.newInputStream(held.path()))) {
-                var whole = status.entry(entry, FileType.FILE, "");
+                var whole = status.entry(ids, entry, FileType.FILE, "");
                 out.add(empty ? whole.sized(0) : whole, content);
             }
             if (status.names() > 1 && named.size() < MAX_HARD_LINKS) {

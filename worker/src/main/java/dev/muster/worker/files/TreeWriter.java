@@ -5,6 +5,7 @@ import dev.muster.tar.TarEntry;
 import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarReader;
 import dev.muster.worker.mount.HeldPath;
+import dev.muster.worker.mount.IdRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ public final class TreeWriter {
     private final Path root;
     private final String directory;
     private final Optional<Owner> owner;
+    private final IdRange ids;
 
     /** The owner that all files get. */
     public record Owner(int uid, int gid) {}
@@ -35,8 +37,10 @@ public final class TreeWriter {
      * @param root the container's root
      * @param directory an existing directory in the container
      * @param owner empty: the owners in the archive are kept
+     * @param ids those of the container's users
      */
-    public TreeWriter(Path root, String directory, Optional<Owner> owner) {
+    public TreeWriter(Path root, String directory, Optional<Owner> owner, IdRange ids) {
+        this.ids = ids;
         this.root = root;
         this.directory = directory;
         this.owner = owner;
@@ -83,6 +87,7 @@ public final class TreeWriter {
         try (var above = parent(Optional.ofNullable(relative.get().getParent()))) {
             var made = above.path().resolve(relative.get().getFileName());
             Files.createDirectory(made);
+            own(made, 0, 0);
             Files.setAttribute(made, "unix:mode", DIRECTORY_MODE, LinkOption.NOFOLLOW_LINKS);
         }
         return HeldPath.inRoot(root, path).orElseThrow(() -> new IOException("cannot make " + path));
@@ -149,8 +154,16 @@ public final class TreeWriter {
     private void own(TarEntry entry, Path path) throws IOException {
         int uid = owner.map(Owner::uid).orElse((int) entry.uid());
         int gid = owner.map(Owner::gid).orElse((int) entry.gid());
-        Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
-        Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
+        own(path, uid, gid);
+    }
+
+    private void own(Path path, int uid, int gid) throws IOException {
+        if (Math.max(uid, gid) >= ids.size()) {
+            throw new IOException(
+                    "the owner " + uid + ":" + gid + " is not among the " + ids.size() + " ids of the container");
+        }
+        Files.setAttribute(path, "unix:uid", (int) (ids.firstUid() + uid), LinkOption.NOFOLLOW_LINKS);
+        Files.setAttribute(path, "unix:gid", (int) (ids.firstGid() + gid), LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Sets mode and time. Call it after setting the owner, because a change of owner clears special permissions. */

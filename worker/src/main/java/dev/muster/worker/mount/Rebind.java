@@ -13,7 +13,7 @@ import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Replaces a bind mount in a running container. Stateless; any thread. */
+/** Makes the bind mounts that mount(2) cannot: into a running container, and with mapped ids. Stateless; any thread. */
 @SuppressWarnings("restricted")
 public final class Rebind {
     /** Older C libraries have no functions for these system calls. Their numbers are the same on amd64 and arm64. */
@@ -31,6 +31,7 @@ public final class Rebind {
     private static final int CLONE_NEWNS = 0x20000;
     private static final int MNT_DETACH = 2;
     private static final long OPEN_TREE_CLONE = 1;
+    private static final long MOUNT_ATTR_IDMAP = 0x100000;
     private static final long MOVE_MOUNT_F_EMPTY_PATH = 0x04;
     private static final long MOVE_MOUNT_T_SYMLINKS = 0x10;
 
@@ -99,6 +100,41 @@ public final class Rebind {
             } finally {
                 int _ = (int) CLOSE.invokeExact(state, (int) tree);
                 int _ = (int) CLOSE.invokeExact(state, namespace);
+            }
+        } catch (Throwable e) {
+            throw Libc.unchecked(e);
+        }
+    }
+
+    /** Binds a path, without the mounts below it, so that its owners are mapped as in the given user namespace. */
+    static void withMappedIds(Path source, Path target, Path userNamespace) {
+        try (var arena = Arena.ofConfined()) {
+            var state = Libc.state(arena);
+            long empty = arena.allocateFrom("").address();
+            long from = arena.allocateFrom(source.toString()).address();
+            long to = arena.allocateFrom(target.toString()).address();
+            long tree = call(state, OPEN_TREE, AT_FDCWD, from, OPEN_TREE_CLONE | O_CLOEXEC, 0, 0);
+            int users = tree < 0
+                    ? -1
+                    : (int) OPEN.invokeExact(state, arena.allocateFrom(userNamespace.toString()), O_CLOEXEC);
+            var attributes = arena.allocateFrom(JAVA_LONG, MOUNT_ATTR_IDMAP, 0, Mounts.PRIVATE, users);
+            try {
+                if (users < 0
+                        || call(
+                                        state,
+                                        MOUNT_SETATTR,
+                                        tree,
+                                        empty,
+                                        AT_EMPTY_PATH,
+                                        attributes.address(),
+                                        attributes.byteSize())
+                                != 0
+                        || call(state, MOVE_MOUNT, tree, empty, AT_FDCWD, to, MOVE_MOUNT_F_EMPTY_PATH) != 0) {
+                    throw Libc.failure("could not mount " + source + " with mapped ids", state);
+                }
+            } finally {
+                int _ = (int) CLOSE.invokeExact(state, (int) tree);
+                int _ = (int) CLOSE.invokeExact(state, users);
             }
         } catch (Throwable e) {
             throw Libc.unchecked(e);

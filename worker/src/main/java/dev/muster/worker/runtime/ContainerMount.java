@@ -18,6 +18,7 @@ public sealed interface ContainerMount {
      * @param recursive whether mounts below the source are included; always false for a file
      * @param writableBelow whether mounts below the source stay writable when the mount itself is read-only
      * @param propagation how later mounts below the source propagate between host and container
+     * @param own whether it exists for containers, as a volume does: its owners are then users of the container
      */
     record Bind(
             Path source,
@@ -25,11 +26,27 @@ public sealed interface ContainerMount {
             boolean readOnly,
             boolean recursive,
             boolean writableBelow,
-            Propagation propagation)
+            Propagation propagation,
+            boolean own)
             implements ContainerMount {
         public Bind {
             requireAbsolute(target);
             recursive &= Files.isDirectory(source) || Files.notExists(source);
+        }
+
+        public Bind(
+                Path source,
+                String target,
+                boolean readOnly,
+                boolean recursive,
+                boolean writableBelow,
+                Propagation propagation) {
+            this(source, target, readOnly, recursive, writableBelow, propagation, false);
+        }
+
+        /** The default bind of a volume, or of a file that is made for the container. */
+        public static Bind own(Path source, String target, boolean readOnly) {
+            return new Bind(source, target, readOnly, true, false, Propagation.RPRIVATE, true);
         }
 
         /** Docker's default bind: recursive and private. Read-only, if set, is recursive too. */

@@ -8,6 +8,9 @@ public sealed interface ContainerNetwork {
     /** An existing namespace, pinned at a path. */
     record Namespace(Path path) implements ContainerNetwork {}
 
+    /** The namespace of another container, whose settings are not ours to change. */
+    record Shared(Path path) implements ContainerNetwork {}
+
     /** A new namespace with only an unconfigured loopback interface. */
     record Isolated() implements ContainerNetwork {}
 

@@ -1,8 +1,11 @@
 package dev.muster.worker.runtime;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.KernelSettings;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.worker.mount.UserNamespace;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +27,8 @@ import java.util.regex.Pattern;
  * @param logUri where both streams go: a URI that {@code log.LogSpool} gives; empty: nowhere
  * @param standalone present if it belongs to no service: it keeps its files from one run to the next, and has more
  *     limits
+ * @param joined the namespaces of other containers that it shares, apart from the network's, by their types in an OCI spec
+ * @param users empty: its users are those of the host
  */
 public record ContainerPlan(
         String id,
@@ -35,7 +40,9 @@ public record ContainerPlan(
         ContainerNetwork network,
         List<ContainerMount> mounts,
         Optional<String> logUri,
-        Optional<StandaloneSpec> standalone) {
+        Optional<StandaloneSpec> standalone,
+        Map<String, Path> joined,
+        Optional<UserNamespace> users) {
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9]+(?:[._-][A-Za-z0-9]+)*");
 
@@ -62,10 +69,27 @@ public record ContainerPlan(
             ContainerNetwork network,
             List<ContainerMount> mounts,
             Optional<String> logUri) {
-        this(id, labels, image, spec, resources, hostname, network, mounts, logUri, Optional.empty());
+        this(
+                id,
+                labels,
+                image,
+                spec,
+                resources,
+                hostname,
+                network,
+                mounts,
+                logUri,
+                Optional.empty(),
+                Map.of(),
+                Optional.empty());
     }
 
     public ContainerPlan withMounts(List<ContainerMount> others) {
-        return new ContainerPlan(id, labels, image, spec, resources, hostname, network, others, logUri, standalone);
+        return new ContainerPlan(
+                id, labels, image, spec, resources, hostname, network, others, logUri, standalone, joined, users);
+    }
+
+    public KernelSettings kernel() {
+        return standalone.orElse(StandaloneSpec.getDefaultInstance()).getKernel();
     }
 }

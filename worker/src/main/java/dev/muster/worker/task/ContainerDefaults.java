@@ -6,17 +6,21 @@ import dev.muster.api.Driver;
 import dev.muster.api.LogSettings;
 import dev.muster.api.Ulimit;
 import dev.muster.net.plan.AddressPool;
+import dev.muster.worker.mount.IdRange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The operator's defaults for containers on this node. Pure.
  *
+ * @param ids those of the containers' users; empty: they are the host's users
  * @param addressPools the subnets for bridge networks; empty: private ones
  */
-public record ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns, List<AddressPool> addressPools) {
+public record ContainerDefaults(
+        Driver logDriver, List<Ulimit> ulimits, DnsConfig dns, Optional<IdRange> ids, List<AddressPool> addressPools) {
 
     public ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns) {
-        this(logDriver, ulimits, dns, List.of());
+        this(logDriver, ulimits, dns, Optional.empty(), List.of());
     }
 
     public ContainerDefaults {

@@ -3,6 +3,9 @@ package dev.muster.worker.task;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
+import dev.muster.api.NetworkDriver;
+import dev.muster.api.NetworkSpec;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthState;
 import dev.muster.worker.runtime.ContainerExit;
@@ -27,6 +30,9 @@ public record ContainerEvents(HostEvents events, AssignedTask assigned) {
     /** Tells that the container enters or leaves a network. */
     public void network(String action, NetworkAttachment attachment) {
         var id = attachment.getNetworkId();
+        if (SharedNamespaces.container(id).isPresent()) {
+            return;
+        }
         var spec = assigned.network(id).map(Network::getSpec);
         events.network(
                 action,
@@ -36,10 +42,7 @@ public record ContainerEvents(HostEvents events, AssignedTask assigned) {
                         "name",
                                 spec.map(known -> known.getAnnotations().getName())
                                         .orElse(id),
-                        "type",
-                                spec.map(known -> known.getDriver().getName())
-                                        .filter(name -> !name.isEmpty())
-                                        .orElse("overlay")));
+                        "type", NetworkDriver.word(spec.orElse(NetworkSpec.getDefaultInstance()))));
     }
 
     public void started() {

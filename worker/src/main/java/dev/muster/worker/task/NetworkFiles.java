@@ -81,6 +81,15 @@ record NetworkFiles(List<String> hosts, String hostname, List<String> resolvConf
         return known + entry.substring(HOST_GATEWAY.length());
     }
 
+    /** The same files, in which the hostname is also known with this domain, unless that is empty. */
+    NetworkFiles inDomain(String domain) {
+        var own = "\t" + hostname;
+        var lines = hosts.stream()
+                .map(line -> line.endsWith(own) && !domain.isEmpty() ? line + "." + domain + " " + hostname : line)
+                .toList();
+        return new NetworkFiles(lines, hostname, resolvConf);
+    }
+
     /** Lines by the name of the file below /etc. */
     Map<String, List<String>> byName() {
         return Map.of("hosts", hosts, "hostname", List.of(hostname), "resolv.conf", resolvConf);

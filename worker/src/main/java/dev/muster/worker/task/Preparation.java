@@ -5,7 +5,6 @@ import dev.muster.api.ImageReference;
 import dev.muster.api.PortConfig;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.StandaloneSpec;
-import dev.muster.api.container.DeviceRules;
 import dev.muster.api.container.ProcessRules;
 import dev.muster.api.container.Signals;
 import dev.muster.net.Sandbox;
@@ -89,11 +88,11 @@ final class Preparation {
     void gather() throws InterruptedException {
         var templates = new TaskTemplates(assigned, node.facts());
         var expanded = templates.spec();
-        requirePermission(node, expanded);
+        isolation().check(expanded);
         var injected = InjectedFiles.of(assigned, templates, expanded);
         hostname = hostname(templates, expanded);
         heldPorts = HeldPorts.of(node, assigned);
-        networkPlan = SandboxPlan.of(node, assigned, expanded, hostname, heldPorts);
+        networkPlan = SandboxPlan.of(isolation(), expanded, hostname, heldPorts);
         if (networkPlan instanceof SandboxPlan.Host && expanded.getHostname().isEmpty()) {
             hostname = node.facts().hostname();
         }
@@ -109,22 +108,22 @@ final class Preparation {
     /** Like gather(), for a stand-alone container, whose spec is complete and whose image and log already exist. */
     void gather(StandaloneSpec own, ImageHandle present, Optional<String> log) throws InterruptedException {
         var complete = assigned.container();
-        requirePermission(node, complete);
         standalone = Optional.of(own);
+        isolation().check(complete);
         spec = complete;
         image = present;
         logUri = log;
         hostname = complete.getHostname();
         mounts = new TaskMounts(node).resolve(taskId, complete, present);
-        networkPlan = SandboxPlan.of(node, assigned, complete, hostname, List.of());
+        networkPlan = SandboxPlan.of(isolation(), complete, hostname, List.of());
         network(networkPlan);
     }
 
-    static void requirePermission(NodeServices node, ContainerSpec spec) {
-        if (DeviceRules.needsPermission(spec) && !node.allowsPrivileged()) {
-            throw TaskFailure.fatal("this node does not allow privileged containers or containers with host devices:"
-                    + " start musterd with --allow-privileged");
-        }
+    private Isolation isolation() {
+        return new Isolation(
+                node,
+                assigned,
+                standalone.orElse(StandaloneSpec.getDefaultInstance()).getKernel());
     }
 
     /** The time spent waiting for the image. */
@@ -143,6 +142,7 @@ final class Preparation {
                 Objects.requireNonNull(spec).toBuilder().setHostname(hostname).build();
         var network = Objects.requireNonNull(networkPlan);
         var all = new ArrayList<>(mounts);
+        isolation().addSharedMemory(all);
         addFiles(all, network, effective);
         node.directories().keepSpec(taskId, effective);
         node.directories()
@@ -159,7 +159,9 @@ final class Preparation {
                 containerNetwork(network),
                 all,
                 logUri,
-                standalone);
+                standalone,
+                isolation().joined(),
+                isolation().users());
         node.gate().pass(() -> {
             node.runtime().create(plan);
             return plan;
@@ -251,6 +253,8 @@ final class Preparation {
         return switch (plan) {
             case SandboxPlan.Own own ->
                 new ContainerNetwork.Namespace(Objects.requireNonNull(sandbox).netns());
+            case SandboxPlan.Shared(var owner) ->
+                new ContainerNetwork.Shared(isolation().namespace(owner, "net", "--network"));
             case SandboxPlan.Host host -> new ContainerNetwork.Host();
             case SandboxPlan.None none -> new ContainerNetwork.Isolated();
         };
@@ -263,12 +267,15 @@ final class Preparation {
     private void addFiles(List<ContainerMount> all, SandboxPlan network, ContainerSpec effective) {
         bind(all, files.secrets(), secretPaths);
         bind(all, files.configs(), ConfigFiles.write(node.directories().configs(taskId), files.configs()));
-        var wanted = new TreeMap<>(networkFiles(network, effective).byName());
+        var wanted = new TreeMap<>(networkFiles(network, effective)
+                .inDomain(isolation().kernel().getDomainname())
+                .byName());
         all.forEach(mount -> wanted.remove(below(ETC, mount.target())));
-        node.directories()
-                .memory()
-                .writeNetworkFiles(taskId, wanted)
-                .forEach((name, path) -> all.add(ContainerMount.Bind.of(path, ETC + name, effective.getReadOnly())));
+        var paths = new TreeMap<>(node.directories().memory().writeNetworkFiles(taskId, wanted));
+        if (network instanceof SandboxPlan.Shared(var owner)) {
+            isolation().networkFiles(owner).forEach(paths::replace);
+        }
+        paths.forEach((name, path) -> all.add(ContainerMount.Bind.own(path, ETC + name, effective.getReadOnly())));
     }
 
     /** The path relative to the directory if it is inside it; otherwise the path itself. */
@@ -289,13 +296,13 @@ final class Preparation {
                                 node.defaults().withDns(effective).getDns()),
                         hostname,
                         extraHosts);
-            case SandboxPlan.None none -> NetworkFiles.withoutNetwork(hostname, extraHosts);
+            case SandboxPlan.None _, SandboxPlan.Shared _ -> NetworkFiles.withoutNetwork(hostname, extraHosts);
         };
     }
 
     private static void bind(List<ContainerMount> all, List<InjectedFile> files, List<Path> paths) {
         for (int i = 0; i < files.size(); i++) {
-            all.add(ContainerMount.Bind.of(paths.get(i), files.get(i).target(), true));
+            all.add(ContainerMount.Bind.own(paths.get(i), files.get(i).target(), true));
         }
     }
 

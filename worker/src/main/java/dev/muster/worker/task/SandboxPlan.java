@@ -1,12 +1,12 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
-import dev.muster.api.LocalAttachments;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.net.SandboxSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,33 +20,24 @@ sealed interface SandboxPlan {
     /** The host's network. */
     record Host() implements SandboxPlan {}
 
+    /** The network of another container. */
+    record Shared(String containerId) implements SandboxPlan {}
+
     /** Only a loopback interface. */
     record None() implements SandboxPlan {}
 
-    static SandboxPlan of(
-            NodeServices node,
-            AssignedTask assigned,
-            ContainerSpec effective,
-            String hostname,
-            List<PortConfig> without) {
-        return of(
-                assigned,
-                node.defaults().withDns(effective),
-                hostname,
-                without,
-                node.networks().local().of(assigned));
-    }
-
     /** @param without host ports that it does not get yet */
-    static SandboxPlan of(
-            AssignedTask assigned,
-            ContainerSpec effective,
-            String hostname,
-            List<PortConfig> without,
-            LocalAttachments local) {
+    static SandboxPlan of(Isolation isolation, ContainerSpec effective, String hostname, List<PortConfig> without) {
+        var assigned = isolation.assigned();
+        var local = isolation.node().networks().local().of(assigned).toBuilder();
+        isolation.users().ifPresent(users -> local.setUserNamespace(users.path().toString()));
         var attachments = new ArrayList<NetworkAttachment>();
         boolean egress = assigned.task().getNetworksCount() == 0 && !TaskNames.isStandalone(assigned.task());
         for (var attachment : assigned.task().getNetworksList()) {
+            var owner = SharedNamespaces.container(attachment.getNetworkId());
+            if (owner.isPresent()) {
+                return new Shared(owner.get());
+            }
             var network = assigned.network(attachment.getNetworkId()).orElse(Network.getDefaultInstance());
             var driver = network.getSpec().getDriver().getName();
             switch (driver) {
@@ -66,7 +57,7 @@ sealed interface SandboxPlan {
                             + " is not supported: overlay, macvlan, bridge, host and none are");
             }
         }
-        var dns = effective.getDns();
+        var dns = isolation.node().defaults().withDns(effective).getDns();
         return new Own(new SandboxSpec(
                 assigned.id(),
                 hostname,
@@ -78,7 +69,7 @@ sealed interface SandboxPlan {
                 dns.getSearchList(),
                 dns.getOptionsList(),
                 egress,
-                local));
+                local.build()));
     }
 
     private static NetworkAttachment withAddress(NetworkAttachment attachment) {

@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
+import dev.muster.api.KernelSettings;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.net.Sandbox;
@@ -21,8 +22,8 @@ import java.util.function.Predicate;
  */
 public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
     /** The container's spec with the image's values, if this node can run it. */
-    public ContainerSpec completed(ImageHandle image) {
-        Preparation.requirePermission(node, assigned.container());
+    public ContainerSpec completed(ImageHandle image, KernelSettings kernel) {
+        new Isolation(node, assigned, kernel).check(assigned.container());
         OciProcess.arguments(assigned.container(), image.config());
         return Preparation.effective(assigned.container(), image);
     }
@@ -65,7 +66,11 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
     /** Attaches the running container to its current set of networks, with its current names. Returns its ports as bound. */
     public List<PortConfig> relink() {
         var container = assigned.container();
-        return SandboxPlan.of(node, assigned, container, container.getHostname(), List.of())
+        return SandboxPlan.of(
+                                new Isolation(node, assigned, KernelSettings.getDefaultInstance()),
+                                container,
+                                container.getHostname(),
+                                List.of())
                         instanceof SandboxPlan.Own own
                 ? node.networks().relink(own.spec()).map(Sandbox::hostPorts).orElse(List.of())
                 : List.of();

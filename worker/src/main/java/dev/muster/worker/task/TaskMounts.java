@@ -131,7 +131,7 @@ final class TaskMounts {
         var volume = volumes.use(taskId, request, copies ? filler(image, mount.getTarget()) : VolumeFiller.none());
         var source =
                 options.getSubpath().isEmpty() ? volume.mountpoint() : subpath(taskId, volume, options.getSubpath());
-        return ContainerMount.Bind.of(source, mount.getTarget(), mount.getReadOnly());
+        return ContainerMount.Bind.own(source, mount.getTarget(), mount.getReadOnly());
     }
 
     /** Resolves a subpath. No link can lead out of the volume, even if it is changed before the container mounts it. */

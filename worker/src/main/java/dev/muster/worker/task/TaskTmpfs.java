@@ -73,6 +73,23 @@ final class TaskTmpfs {
         return directory(taskId).resolve(NETWORK);
     }
 
+    /** Mounts shared memory that other containers can have too. */
+    Path makeSharedMemory(String taskId, long bytes) {
+        var place = sharedMemory(taskId);
+        try {
+            remove(place);
+            Files.createDirectories(place);
+        } catch (IOException e) {
+            throw TaskFailure.temporary("could not make " + place + ": " + e.getMessage());
+        }
+        Mounts.mount("shm", place, "tmpfs", FLAGS, "mode=1777,size=" + bytes);
+        return place;
+    }
+
+    Path sharedMemory(String taskId) {
+        return directory(taskId).resolve("shm");
+    }
+
     /** Binds a file or directory to a path that we control, which stays valid even if the original path changes. */
     Path hold(String taskId, HeldPath found) {
         // Never reuse a name: an abandoned attempt may still be running.

@@ -8,6 +8,7 @@ import dev.muster.tar.TarEntry.FileType;
 import dev.muster.tar.TarWriter;
 import dev.muster.worker.files.ImageDifference.Change;
 import dev.muster.worker.files.ImageDifference.Kind;
+import dev.muster.worker.mount.IdRange;
 import dev.muster.worker.runtime.ContainerDisk;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -52,7 +53,7 @@ class TreesTest {
         var bytes = new ByteArrayOutputStream();
         var writer = new TarWriter(bytes);
         try (var place = Place.find(root, path).orElseThrow()) {
-            new TreeReader(writer, Set.of()).add(place, entry, Path.of(path));
+            new TreeReader(writer, Set.of(), IdRange.HOST).add(place, entry, Path.of(path));
         }
         writer.end();
         return bytes.toByteArray();
@@ -69,13 +70,15 @@ class TreesTest {
             writer.add(entry, new ByteArrayInputStream(new byte[(int) entry.size()]));
         }
         writer.end();
-        new TreeWriter(root, directory, Optional.empty()).write(new ByteArrayInputStream(bytes.toByteArray()));
+        new TreeWriter(root, directory, Optional.empty(), IdRange.HOST)
+                .write(new ByteArrayInputStream(bytes.toByteArray()));
     }
 
     @Test
     void aCopyKeepsOwnersLinksAndTimes() throws IOException {
         Files.createDirectories(root.resolve("copy"));
-        new TreeWriter(root, "/copy", Optional.empty()).write(new ByteArrayInputStream(read("/data", "data")));
+        new TreeWriter(root, "/copy", Optional.empty(), IdRange.HOST)
+                .write(new ByteArrayInputStream(read("/data", "data")));
         var copy = root.resolve("copy/data");
         assertThat(copy.resolve("file")).hasContent("text");
         assertThat(Files.getAttribute(copy.resolve("file"), "unix:uid")).isEqualTo(1234);
@@ -171,7 +174,8 @@ class TreesTest {
         Files.createSymbolicLink(inner.resolve("link"), target);
         Files.createDirectories(root.resolve("copy"));
 
-        new TreeWriter(root, "/copy", Optional.empty()).write(new ByteArrayInputStream(read("/data", "data")));
+        new TreeWriter(root, "/copy", Optional.empty(), IdRange.HOST)
+                .write(new ByteArrayInputStream(read("/data", "data")));
 
         var copy = root.resolve("copy/data").resolve(latin1);
         assertThat(Files.readString(copy.resolve(utf8))).isEqualTo("text");

@@ -72,6 +72,7 @@ public final class TaskLab implements AutoCloseable {
         this.services = new NodeServices(
                 new NodeFacts("host-1", "linux", "x86_64"),
                 false,
+                Optional.empty(),
                 NO_DEFAULTS,
                 runtime,
                 images,

@@ -1,13 +1,18 @@
 package dev.muster.cli.container;
 
+import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.LetterCase;
 import dev.muster.api.NodeCalls;
+import dev.muster.api.StandaloneSpec;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.ExitCodes;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.image.ImageTransfers;
 import dev.muster.cli.transport.DaemonFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 
 /** {@code create}, {@code start}, and {@code run}, which is both. */
 final class RunCommands {
@@ -58,20 +63,44 @@ final class RunCommands {
     }
 
     private static String createContainer(Invocation invocation, boolean attached) {
-        var spec = new RunSpec(invocation.arguments(), invocation.console()).spec(attached);
+        var spec = new RunSpec(invocation.arguments(), invocation.console())
+                .spec(attached).toBuilder()
+                        .setPlatform(invocation.text("platform"))
+                        .build();
+        var file =
+                invocation.arguments().find("cidfile").map(invocation.console().directory()::resolve);
+        if (file.filter(Files::exists).isPresent()) {
+            throw new CommandFailure("--cidfile " + file.get() + " exists: another container may be using it");
+        }
+        var made = withImage(invocation, spec);
+        made.getWarningsList().forEach(invocation.console()::warn);
+        try {
+            if (file.isPresent()) {
+                Files.writeString(file.get(), made.getId(), StandardOpenOption.CREATE_NEW);
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    "container " + made.getId() + " was created, but --cidfile " + file.get() + " cannot be written");
+        }
+        return made.getId();
+    }
+
+    private static CreateContainerResponse withImage(Invocation invocation, StandaloneSpec spec) {
         var image = spec.getContainer().getImage();
         if (!invocation.text("pull").equals("always")) {
             try {
-                return invocation.call(NodeCalls.createContainer(), spec).getId();
+                return invocation.call(NodeCalls.createContainer(), spec);
             } catch (DaemonFailure failure) {
                 if (!failure.isNotFound() || invocation.text("pull").equals("never")) {
                     throw failure;
                 }
-                invocation.console().warn("Image " + image + " is not on this node: pulling it");
+                if (!invocation.is("quiet")) {
+                    invocation.console().warn("Image " + image + " is not on this node: pulling it");
+                }
             }
         }
         ImageTransfers.pullQuietly(invocation, image);
-        return invocation.call(NodeCalls.createContainer(), spec).getId();
+        return invocation.call(NodeCalls.createContainer(), spec);
     }
 
     private static int createAndStart(Invocation invocation) {

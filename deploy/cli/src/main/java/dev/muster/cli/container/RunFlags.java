@@ -15,7 +15,7 @@ final class RunFlags {
     private RunFlags() {}
 
     static Flags create() {
-        return hostFlags(new Flags()
+        return KernelFlags.addTo(hostFlags(new Flags()
                 .section("Container")
                 .text("name", "Name of the container")
                 .text("entrypoint", "Program to run instead of the image's entrypoint")
@@ -35,6 +35,9 @@ final class RunFlags {
                         "missing",
                         "When to pull the image: missing, always or never",
                         RunFlags::checkPull)
+                .bool("quiet", 'q', "Say nothing about a pull")
+                .text("platform", "Fail unless the node runs this platform: linux/amd64")
+                .text("cidfile", "Write the container's id to this new file")
                 .text("stop-signal", "Signal that stops the container")
                 .count("stop-timeout", "10", "Seconds between the stop signal and the kill")
                 .text("log-driver", "Log driver")
@@ -46,7 +49,7 @@ final class RunFlags {
                 .duration("health-start-period", "", "Time after the start in which failures do not count")
                 .duration("health-start-interval", "", "Time between two checks in the start period")
                 .count("health-retries", "", "Failures in a row that make the container unhealthy")
-                .bool("no-healthcheck", "Switch the image's check off"));
+                .bool("no-healthcheck", "Switch the image's check off")));
     }
 
     private static Flags hostFlags(Flags flags) {
@@ -56,6 +59,7 @@ final class RunFlags {
                         "network",
                         "Networks by name, or bridge, host, none, container:NAME",
                         NetworkOption::parse)
+                .list("net", "network", "The same as --network", NetworkOption::parse)
                 .list("network-alias", "More names for the container in its first network")
                 .text("ip", "IPv4 address in its first network")
                 .text("ip6", "IPv6 address in its first network")
@@ -78,6 +82,12 @@ final class RunFlags {
                         "Mounts in the long form: type=volume,source=data,target=/data",
                         MountOption::parse)
                 .list("tmpfs", "Directories in memory: TARGET[:OPTIONS]")
+                .checked(
+                        "volume-driver",
+                        "string",
+                        "local",
+                        "The driver of its new volumes: only local",
+                        RunFlags::checkDriver)
                 .list("volumes-from", "Also mount the volumes of these containers: NAME[:ro]")
                 .bool("read-only", "Forbid changes to the image's files")
                 .bytes("shm-size", "Size of /dev/shm")
@@ -106,6 +116,12 @@ final class RunFlags {
                 .integer("pids-limit", "", "Maximum number of processes; -1: no limit")
                 .count("blkio-weight", "", "Relative weight of the container's disk I/O, from 10 to 1000")
                 .checked("restart", "string", "", "no, always, unless-stopped or on-failure[:TIMES]", RunSpec::restart);
+    }
+
+    private static void checkDriver(String name) {
+        if (!name.equals("local")) {
+            throw new SyntaxFailure("there is only the driver local");
+        }
     }
 
     private static void checkPull(String word) {

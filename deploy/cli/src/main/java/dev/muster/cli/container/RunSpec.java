@@ -52,6 +52,8 @@ record RunSpec(Arguments flags, Console console) {
                         .setName(flags.text("log-driver"))
                         .putAllOptions(Pairs.map(flags.list("log-opt"))))
                 .addAllNetworks(each("network", NetworkOption::parse))
+                .addAllNetworks(each("net", NetworkOption::parse))
+                .setKernel(KernelFlags.read(flags))
                 .addAllExposedPorts(each("expose", port -> port.contains("/") ? port : port + "/tcp"))
                 .setPublishAllPorts(flags.is("publish-all"))
                 .setStdinOnce(input)

@@ -110,7 +110,7 @@ public final class ObjectJson {
                 .put(
                         "DriverState",
                         Json.object()
-                                .put("Name", "overlay")
+                                .put("Name", NetworkDriver.word(network.getSpec()))
                                 .put(
                                         "Options",
                                         Json.object()

@@ -8,6 +8,7 @@ import dev.muster.api.NetworkAttachment;
 import dev.muster.api.NetworkAttachmentConfig;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Subnet;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.docker.form.EndpointForms;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.http.HttpFailure;
@@ -34,12 +35,15 @@ public record Attachments(NodeServices node) {
                 .orElse(attachment.getNetworkId());
     }
 
-    /** A task without networks is in the network "bridge". */
+    /** A task without networks is in the network "bridge". A container in the network of another has none. */
     static List<NetworkAttachment> of(TaskContainer container) {
         return container.task().getNetworksCount() == 0
                         && container.standalone().isEmpty()
                 ? List.of(NetworkAttachment.newBuilder().setNetworkId(BRIDGE).build())
-                : container.task().getNetworksList();
+                : container.task().getNetworksList().stream()
+                        .filter(attachment -> SharedNamespaces.container(attachment.getNetworkId())
+                                .isEmpty())
+                        .toList();
     }
 
     /** The running containers in a network, by id. */

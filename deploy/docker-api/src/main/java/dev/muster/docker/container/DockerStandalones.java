@@ -69,15 +69,16 @@ record DockerStandalones(
         new RpcRoutes(router).unary(NodeCalls.createContainer(), this::createByCall);
     }
 
-    private String make(StandaloneSpec spec) throws InterruptedException {
-        var id = containers.create(spec);
-        record.accept(id, "CreateContainer");
-        return id;
+    private CreateContainerResponse make(StandaloneSpec spec) throws InterruptedException {
+        checkPlatform(spec.getPlatform(), Architectures.ofThisMachine());
+        var made = containers.create(spec);
+        record.accept(made.getId(), "CreateContainer");
+        return made;
     }
 
     private CreateContainerResponse createByCall(StandaloneSpec spec) {
         try {
-            return CreateContainerResponse.newBuilder().setId(make(spec)).build();
+            return make(spec);
         } catch (RuntimeException e) {
             var code = ContainerApi.status(e) == 404 ? RpcCode.NOT_FOUND : RpcCode.FAILED_PRECONDITION;
             throw new RpcFailure(code, String.valueOf(e.getMessage()));
@@ -88,10 +89,12 @@ record DockerStandalones(
     }
 
     private void create(DockerRequest request) throws IOException, InterruptedException {
-        checkPlatform(request.query("platform"), Architectures.ofThisMachine());
-        var spec = StandaloneForms.created(request.body()).toBuilder().setName(request.query("name"));
-        var json = DockerJson.object().put("Id", make(spec.build()));
-        json.putArray("Warnings");
+        var spec = StandaloneForms.created(request.body()).toBuilder()
+                .setName(request.query("name"))
+                .setPlatform(request.query("platform"));
+        var made = make(spec.build());
+        var json = DockerJson.object().put("Id", made.getId());
+        made.getWarningsList().forEach(json.putArray("Warnings")::add);
         request.respond(201, json);
     }
 
@@ -100,7 +103,9 @@ record DockerStandalones(
         var wanted = Architectures.parse(platform);
         var architecture = Architectures.canonical(wanted.getArchitecture());
         if (!wanted.getOs().equals("linux") || !(architecture.isEmpty() || architecture.equals(own))) {
-            throw new HttpFailure(400, "this node runs containers for linux/" + own + ", not for " + platform);
+            throw new ContainerFailure(
+                    ContainerFailure.Kind.INVALID,
+                    "this node runs containers for linux/" + own + ", not for " + platform);
         }
     }
 

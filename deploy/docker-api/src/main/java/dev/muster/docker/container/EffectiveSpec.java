@@ -67,6 +67,9 @@ final class EffectiveSpec {
             var words = List.of(line.strip().split("\\s+"));
             words.stream().skip(1).forEach(name -> own.getContainerBuilder().addHosts(words.getFirst() + " " + name));
         }
+        var kernel = own.getKernelBuilder();
+        kernel.setIpcMode(kernel.getIpcMode().isEmpty() ? "private" : kernel.getIpcMode())
+                .setCgroupnsMode(kernel.getCgroupnsMode().isEmpty() ? "private" : kernel.getCgroupnsMode());
         if (own.getRestart().getName().isEmpty()) {
             own.getRestartBuilder().setName("no");
         }

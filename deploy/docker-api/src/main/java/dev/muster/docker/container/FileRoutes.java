@@ -13,6 +13,7 @@ import dev.muster.worker.files.ImageDifference;
 import dev.muster.worker.files.Place;
 import dev.muster.worker.files.TreeReader;
 import dev.muster.worker.files.TreeWriter;
+import dev.muster.worker.mount.IdRange;
 import dev.muster.worker.mount.MountFailure;
 import dev.muster.worker.mount.MountTable;
 import java.io.BufferedInputStream;
@@ -113,7 +114,7 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
             throws IOException {
         var out = new BufferedOutputStream(request.exchange().stream(200, ARCHIVE), BUFFER_BYTES);
         var writer = new TarWriter(out);
-        new TreeReader(writer, mounted).add(place, entry, inside);
+        new TreeReader(writer, mounted, IdRange.ofProcess(pid)).add(place, entry, inside);
         writer.end();
         containers.events(container).publish(event);
         out.close();
@@ -124,7 +125,11 @@ record FileRoutes(Containers containers, TaskContainer container, int pid) {
         try (var _ = Place.find(root(), path + "/.")
                 .orElseThrow(() -> new ContainerFailure(
                         Kind.NOT_FOUND, "Could not find the directory " + path + " in container " + container.id()))) {
-            new TreeWriter(root(), path, request.isOn("copyUIDGID") ? Optional.of(user()) : Optional.empty())
+            new TreeWriter(
+                            root(),
+                            path,
+                            request.isOn("copyUIDGID") ? Optional.of(user()) : Optional.empty(),
+                            IdRange.ofProcess(pid))
                     .write(unpacked(request.exchange().body()));
             containers.events(container).publish("extract-to-dir");
             request.exchange().respond(200);

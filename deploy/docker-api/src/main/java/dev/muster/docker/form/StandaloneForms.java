@@ -1,15 +1,16 @@
 package dev.muster.docker.form;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.api.ContainerLimits;
 import dev.muster.api.ContainerRestart;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.DeviceLimit;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.Driver;
+import dev.muster.api.KernelSettings;
 import dev.muster.api.LetterCase;
 import dev.muster.api.PortConfig;
 import dev.muster.api.StandaloneSpec;
@@ -18,7 +19,11 @@ import dev.muster.stack.grammar.ExtraHost;
 import dev.muster.stack.grammar.PortSpec;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The forms of a single container's settings, as Docker's clients send them and as {@code inspect} shows them. An
@@ -28,14 +33,26 @@ public final class StandaloneForms {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /**
-     * Unsupported fields of HostConfig. Each must be unset, or have the value after its equals sign, which applies
-     * anyway.
+     * Unsupported fields of HostConfig, each with the flag that sets it. A field must be unset, or have the value after its
+     * equals sign, which applies anyway.
      */
-    private static final List<String> UNSUPPORTED = List.of("""
-        Annotations BlkioDeviceReadBps BlkioDeviceReadIOps BlkioDeviceWriteBps BlkioDeviceWriteIOps BlkioWeightDevice Cgroup
-        CgroupParent CgroupnsMode=private CpuCount CpuPercent CpuRealtimePeriod CpuRealtimeRuntime DeviceCgroupRules DeviceRequests
-        IOMaximumBandwidth IOMaximumIOps IpcMode=private Isolation=default KernelMemory KernelMemoryTCP MaskedPaths
-        MemorySwappiness=-1 OomKillDisable PidMode ReadonlyPaths Runtime=runc StorageOpt UTSMode UsernsMode=host VolumeDriver=local""".split("\\s+"));
+    private static final Map<String, String> UNSUPPORTED = new TreeMap<>(Map.ofEntries(
+            Map.entry("Cgroup", "Cgroup"),
+            Map.entry("CpuCount", "--cpu-count"),
+            Map.entry("CpuPercent", "--cpu-percent"),
+            Map.entry("CpuRealtimePeriod", "--cpu-rt-period"),
+            Map.entry("CpuRealtimeRuntime", "--cpu-rt-runtime"),
+            Map.entry("DeviceRequests", "--gpus"),
+            Map.entry("IOMaximumBandwidth", "--io-maxbandwidth"),
+            Map.entry("IOMaximumIOps", "--io-maxiops"),
+            Map.entry("Isolation=default", "--isolation"),
+            Map.entry("KernelMemory", "--kernel-memory"),
+            Map.entry("KernelMemoryTCP", "KernelMemoryTCP"),
+            Map.entry("MaskedPaths", "MaskedPaths"),
+            Map.entry("ReadonlyPaths", "ReadonlyPaths"),
+            Map.entry("Runtime=runc", "--runtime"),
+            Map.entry("StorageOpt", "--storage-opt"),
+            Map.entry("VolumeDriver=local", "--volume-driver")));
 
     /** {@code NAME:ADDRESS} in JSON; a line of /etc/hosts with one name in the spec. */
     private static final Codec<String> EXTRA_HOST = Codec.of(
@@ -57,7 +74,6 @@ public final class StandaloneForms {
             .always("CpuShares")
             .always("Memory")
             .always("NanoCpus")
-            .output("CgroupParent", "")
             .always("BlkioWeight")
             .always("CpuPeriod")
             .always("CpuQuota")
@@ -65,25 +81,40 @@ public final class StandaloneForms {
             .always("CpusetMems")
             .always("MemoryReservation")
             .always("MemorySwap")
-            .output("MemorySwappiness", _ -> JSON.nullNode())
-            .output("OomKillDisable", _ -> BooleanNode.FALSE)
             .orNull("PidsLimit", "pids_limit");
 
     private static final Form<ContainerSpec> ISOLATION = container()
             .orNull("CapAdd", "capability_add")
             .orNull("CapDrop", "capability_drop")
-            .output("CgroupnsMode", "private")
             .inline("dns", DNS)
             .orElse("ExtraHosts", "hosts", EXTRA_HOST, JSON.nullNode())
             .orNull("GroupAdd", "groups")
-            .output("IpcMode", "private")
             .output("Cgroup", "")
             .always("OomScoreAdj")
-            .output("PidMode", "")
             .always("Privileged")
-            .always("ReadonlyRootfs", "read_only")
-            .output("UTSMode", "")
-            .output("UsernsMode", "");
+            .always("ReadonlyRootfs", "read_only");
+
+    private static final Form<DeviceLimit> RATE =
+            Form.of(DeviceLimit.getDefaultInstance()).always("Path").always("Rate", "value");
+
+    private static final Form<DeviceLimit> WEIGHT =
+            Form.of(DeviceLimit.getDefaultInstance()).always("Path").always("Weight", "value");
+
+    private static final Form<KernelSettings> KERNEL = kernel().some("Annotations")
+            .always("CgroupnsMode")
+            .always("IpcMode")
+            .always("PidMode")
+            .always("UTSMode")
+            .always("UsernsMode")
+            .always("CgroupParent")
+            .always("BlkioWeightDevice", "blkio_weight_device", WEIGHT)
+            .always("BlkioDeviceReadBps", "blkio_device_read_bps", RATE)
+            .always("BlkioDeviceWriteBps", "blkio_device_write_bps", RATE)
+            .always("BlkioDeviceReadIOps", "blkio_device_read_iops", RATE)
+            .always("BlkioDeviceWriteIOps", "blkio_device_write_iops", RATE)
+            .orNull("DeviceCgroupRules", "device_cgroup_rules")
+            .orNull("MemorySwappiness", "memory_swappiness")
+            .always("OomKillDisable");
 
     /** {@link #created} reads the network mode, the ports and the console size. */
     public static final Form<StandaloneSpec> HOST_CONFIG = Form.of(StandaloneSpec.getDefaultInstance())
@@ -102,6 +133,7 @@ public final class StandaloneForms {
             .inline("container", container().some("Mounts", "mounts", ContainerForms.MOUNT))
             .output("ConsoleSize", _ -> JSON.arrayNode().add(0).add(0))
             .inline("container", ISOLATION)
+            .inline("kernel", KERNEL)
             .always("ShmSize")
             .inline(
                     "container",
@@ -123,9 +155,9 @@ public final class StandaloneForms {
 
     /** {@link #created} reads the ports, the volumes and the timeout. Here, the binds are the paths of volumes. */
     public static final Form<StandaloneSpec> CONFIG = Form.of(StandaloneSpec.getDefaultInstance())
-            .inline(
-                    "container",
-                    container().always("Hostname").output("Domainname", "").always("User"))
+            .inline("container", container().always("Hostname"))
+            .inline("kernel", kernel().always("Domainname"))
+            .inline("container", container().always("User"))
             .always("AttachStdin")
             .always("AttachStdout")
             .always("AttachStderr")
@@ -149,6 +181,10 @@ public final class StandaloneForms {
 
     private static Form<ContainerSpec> container() {
         return Form.of(ContainerSpec.getDefaultInstance());
+    }
+
+    private static Form<KernelSettings> kernel() {
+        return Form.of(KernelSettings.getDefaultInstance());
     }
 
     /** Go's form of a set: an object whose values are empty. */
@@ -188,8 +224,10 @@ public final class StandaloneForms {
             }
         }
         var host = at(body, "HostConfig");
-        refuse(body, List.of("Domainname"));
         refuse(host, UNSUPPORTED);
+        if (at(host, "MaskedPaths").isArray() && !at(host, "Privileged").asBoolean()) {
+            throw unsupported("--security-opt systempaths=unconfined");
+        }
         try {
             var spec = SPEC.read(body, "").toBuilder();
             if (at(body, "Entrypoint").isArray() && spec.getContainer().getCommandCount() == 0) {
@@ -200,6 +238,9 @@ public final class StandaloneForms {
                 spec.getContainerBuilder()
                         .getStopGracePeriodBuilder()
                         .setSeconds(seconds < 0 ? Integer.MAX_VALUE : seconds);
+            }
+            if (spec.getKernel().getMemorySwappiness() == -1) {
+                spec.getKernelBuilder().clearMemorySwappiness();
             }
             var size = at(host, "ConsoleSize");
             if (size.path(0).asInt() > 0 && size.path(1).asInt() > 0) {
@@ -222,7 +263,21 @@ public final class StandaloneForms {
     /** The body of {@code POST /containers/ID/update}. */
     public static StandaloneSpec updated(JsonNode body) {
         refuse(body, UNSUPPORTED);
-        refuse(body, List.of("Devices", "Ulimits"));
+        refuse(
+                body,
+                Stream.of(
+                                "Devices",
+                                "Ulimits",
+                                "BlkioWeightDevice",
+                                "BlkioDeviceReadBps",
+                                "BlkioDeviceWriteBps",
+                                "BlkioDeviceReadIOps",
+                                "BlkioDeviceWriteIOps",
+                                "CgroupParent",
+                                "DeviceCgroupRules",
+                                "MemorySwappiness=-1",
+                                "OomKillDisable")
+                        .collect(Collectors.toMap(field -> field, field -> "a changed " + field.split("=", 2)[0])));
         var spec = CHANGEABLE.read(body, "").toBuilder();
         // For this limit only, 0 removes the limit and null keeps it.
         if (at(body, "PidsLimit").isNumber() && spec.getLimits().getPidsLimit() == 0) {
@@ -238,15 +293,19 @@ public final class StandaloneForms {
                 .ports();
     }
 
-    private static void refuse(JsonNode json, List<String> fields) {
-        for (var field : fields) {
+    private static void refuse(JsonNode json, Map<String, String> flags) {
+        flags.forEach((field, flag) -> {
             var name = field.split("=", 2)[0];
             var value = at(json, name);
             var text = value.asText("");
             if (!value.isEmpty() || !(Set.of("", "0", "false").contains(text) || field.equals(name + "=" + text))) {
-                throw new HttpFailure(501, "not supported: a container with " + name + ". Leave that option out");
+                throw unsupported(flag);
             }
-        }
+        });
+    }
+
+    private static HttpFailure unsupported(String flag) {
+        return new HttpFailure(501, "not supported: a container with " + flag + ". Leave that option out");
     }
 
     static JsonNode at(JsonNode json, String name) {

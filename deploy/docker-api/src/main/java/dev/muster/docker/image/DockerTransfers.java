@@ -197,7 +197,8 @@ public record DockerTransfers(UserImages images, HostEvents events) {
             throw new HttpFailure(400, "invalid platform " + text + ": expected JSON with os and architecture");
         }
         String variant = json.path("variant").asText("");
-        return json.get("os").asText() + "/" + json.get("architecture").asText() + (variant.isEmpty() ? "" : "/" + variant);
+        return json.get("os").asText() + "/" + json.get("architecture").asText()
+                + (variant.isEmpty() ? "" : "/" + variant);
     }
 
     /** Consumes the body of a request. */

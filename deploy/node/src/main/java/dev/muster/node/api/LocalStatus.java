@@ -81,7 +81,8 @@ final class LocalStatus {
                 .addAllWarnings(DiskWarnings.of(host.options().dataDir))
                 .addAllPlugins(worker.description().getPluginsList());
         try {
-            answer.setContainers(worker.containerCounts()).setImages(worker.imageCount());
+            answer.setContainers(worker.inventory().containerCounts())
+                    .setImages(worker.inventory().imageCount());
         } catch (RuntimeFailure e) {
             answer.addWarnings("containerd does not answer: " + e.getMessage());
         }

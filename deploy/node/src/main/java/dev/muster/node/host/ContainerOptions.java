@@ -9,7 +9,12 @@ import dev.muster.api.check.ContainerSpecCheck;
 import dev.muster.api.container.KernelRules;
 import dev.muster.api.container.NameRules;
 import dev.muster.net.plan.AddressPool;
+import dev.muster.worker.mount.IdRange;
 import dev.muster.worker.task.ContainerDefaults;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +70,13 @@ public final class ContainerOptions {
                     "A range from which bridge networks get their subnets; may be repeated (default: parts of /20 from 172.18.0.0 on).")
     List<String> addressPools = List.of();
 
+    @Option(
+            names = "--userns-remap",
+            paramLabel = "USER[:GROUP]",
+            description =
+                    "Run containers as the ids that /etc/subuid and /etc/subgid give this user; 'default' needs no user.")
+    String usernsRemap = "";
+
     /** Throws {@link IllegalArgumentException} for a value that cannot be used. */
     public ContainerDefaults defaults() {
         var driver =
@@ -78,7 +90,19 @@ public final class ContainerOptions {
                         .map(each -> ulimit(each.getKey(), each.getValue()))
                         .toList(),
                 dns(),
+                Optional.of(usernsRemap)
+                        .filter(user -> !user.isEmpty())
+                        .map(user -> IdRange.named(user, lines("/etc/subuid"), lines("/etc/subgid"))),
                 addressPools.stream().map(ContainerOptions::pool).toList());
+    }
+
+    /** A file that cannot be read has no ranges. */
+    private static List<String> lines(String file) {
+        try {
+            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1);
+        } catch (IOException _) {
+            return List.of();
+        }
     }
 
     private static AddressPool pool(String text) {

@@ -24,7 +24,8 @@ final class DaemonKeys {
             entry("swarm-default-advertise-addr", "advertise-addr"),
             entry("tlscacert", "tlscacert"),
             entry("tlscert", "tlscert"),
-            entry("tlskey", "tlskey"));
+            entry("tlskey", "tlskey"),
+            entry("userns-remap", "userns-remap"));
 
     /** Keys with a list, and the option for each item. */
     private static final Map<String, String> LISTS = Map.ofEntries(
@@ -40,7 +41,7 @@ final class DaemonKeys {
     private static final Map<String, Fixed> FIXED = Map.of(
             "live-restore", new Fixed("true", "containers always outlive the daemon"),
             "userland-proxy", new Fixed("false", "the kernel forwards published ports"),
-            "icc", new Fixed("false", "containers reach each other in overlay networks only"),
+            "icc", new Fixed("false", "in the network bridge, containers reach each other only through links"),
             "storage-driver", new Fixed("overlay2", "layers are always kept with overlayfs"),
             "ip-forward", new Fixed("true", "containers need forwarding to reach the outside"),
             "ip-masq", new Fixed("true", "containers reach the outside with the host's address"),
@@ -173,11 +174,13 @@ final class DaemonKeys {
         add("default-ulimit", name + "=" + member(limits, "Soft") + ":" + member(limits, "Hard"));
     }
 
-    /** A host has one local network. Like Docker's first network, it gets the first subnet of the first pool. */
+    /** The network "bridge" gets the first subnet of the first pool, as in Docker. */
     private void pools(List<JsonNode> pools) {
         pools.stream().map(DaemonKeys::firstSubnet).toList().stream()
                 .findFirst()
                 .ifPresent(first -> add("egress-subnet", first.toString()));
+        pools.forEach(
+                pool -> add("default-address-pool", "base=" + member(pool, "base") + ",size=" + member(pool, "size")));
     }
 
     private static Subnet firstSubnet(JsonNode pool) {

@@ -54,7 +54,7 @@ public final class Host implements AutoCloseable {
         this.facts = facts;
         this.warnings = warnings;
         this.worker = worker;
-        this.containerdVersion = worker.containerdVersion();
+        this.containerdVersion = worker.inventory().containerdVersion();
         this.images = new RegistryDigests(
                 new RegistryClient(new RegistryHosts(options.registries.settings()), sources.nanoTime()),
                 worker.userImages());

@@ -78,7 +78,7 @@ record DaemonMetrics(Host host, ClusterPart part) {
         to.gauge("engine_daemon_engine_memory_bytes", "The number of bytes of memory that the host system has")
                 .add(facts.memoryBytes());
         try {
-            var counts = host.worker().containerCounts();
+            var counts = host.worker().inventory().containerCounts();
             to.gauge("engine_daemon_container_states_containers", "The count of containers in various states", "state")
                     .add(counts.getRunning(), "running")
                     .add(counts.getPaused(), "paused")

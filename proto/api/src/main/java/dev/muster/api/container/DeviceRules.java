@@ -2,13 +2,22 @@ package dev.muster.api.container;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Device;
+import dev.muster.api.DeviceLimit;
+import dev.muster.api.KernelSettings;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Rules for a container's access to its host: devices and privileged mode. */
 public final class DeviceRules {
     /** The default permissions for a device: read, write, and create the device node. */
     public static final String ALL_PERMISSIONS = "rwm";
+
+    /** Allows access to devices by their type and their numbers. */
+    public static final Pattern CGROUP_RULE = Pattern.compile("([acb]) ([0-9]{1,9}|\\*):([0-9]{1,9}|\\*) ([rwm]{1,3})");
 
     private static final Pattern PERMISSIONS = Pattern.compile("(?!.*(.).*\\1)[rwm]*");
 
@@ -17,6 +26,16 @@ public final class DeviceRules {
     /** Whether the container may run only on nodes whose operator allows privileged containers. */
     public static boolean needsPermission(ContainerSpec spec) {
         return spec.getPrivileged() || spec.getDevicesCount() > 0;
+    }
+
+    /** The limits for block devices, by their names in an OCI spec. */
+    public static SortedMap<String, List<DeviceLimit>> limits(KernelSettings kernel) {
+        return new TreeMap<>(Map.of(
+                "weightDevice", kernel.getBlkioWeightDeviceList(),
+                "throttleReadBpsDevice", kernel.getBlkioDeviceReadBpsList(),
+                "throttleWriteBpsDevice", kernel.getBlkioDeviceWriteBpsList(),
+                "throttleReadIOPSDevice", kernel.getBlkioDeviceReadIopsList(),
+                "throttleWriteIOPSDevice", kernel.getBlkioDeviceWriteIopsList()));
     }
 
     /** A device as users write it: {@code /dev/ttyUSB0}, {@code /dev/sda:/dev/disk:r}. */

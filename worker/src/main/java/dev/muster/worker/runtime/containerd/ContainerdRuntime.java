@@ -20,7 +20,6 @@ import dev.muster.worker.runtime.RunningCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.RuntimeFailure.Kind;
 import dev.muster.worker.runtime.oci.ContainerUser;
-import dev.muster.worker.runtime.oci.HostDevice;
 import dev.muster.worker.runtime.oci.HostFeatures;
 import dev.muster.worker.runtime.oci.OciSpec;
 import dev.muster.worker.runtime.seccomp.SeccompFilters;
@@ -49,6 +48,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     private final ContainerdClient client;
     private final ContainerRecords records;
+    private final ContainerCgroups cgroups;
     private final ContainerTasks tasks;
     private final ExitWatch exits;
     private final HostFeatures host;
@@ -79,6 +79,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         this.runcOptions = RuncOptions.prepare(config, ociRuntime);
         this.seccompFilters = ociRuntime.takesFilters() ? Optional.of(new SeccompFilters()) : Optional.empty();
         this.records = new ContainerRecords(client);
+        this.cgroups = new ContainerCgroups(records, host);
         this.tasks = new ContainerTasks(client);
         this.exits = new ExitWatch(client, tasks, nanos);
         this.roots = new ImageRoots(config.runDir().resolve("image-roots"));
@@ -118,7 +119,8 @@ public final class ContainerdRuntime implements ContainerRuntime {
         String id = plan.id();
         List<Mount> mounts =
                 plan.standalone().isPresent() ? disks.keep(id, plan.image()) : disks.make(id, plan.image());
-        try (RootFiles files = RootFiles.ofImage(roots, mounts)) {
+        try (RootFiles files = RootFiles.ofImage(roots, mounts);
+                MappedMounts mapped = new MappedMounts(plan)) {
             ContainerDisks.mark(mounts);
             ContainerUser user = users.resolve(
                     plan.image().chainId(),
@@ -126,18 +128,21 @@ public final class ContainerdRuntime implements ContainerRuntime {
                     effectiveUser(plan),
                     plan.spec().getGroupsList());
             host.appArmorProfile().ifPresent(each -> AppArmor.keepLoaded());
-            List<HostDevice> devices = HostDevices.of(plan.spec(), DEVICES);
-            ContainerPlan complete = plan.withMounts(files.completed(plan.mounts()));
+            var devices = new OciSpec.Devices(HostDevices.of(plan.spec(), DEVICES), HostDevices.limited(plan.kernel()));
+            ContainerPlan complete = plan.withMounts(mapped.binds(files.completed(plan.mounts())));
+            List<Mount> root = mapped.root(mounts);
+            cgroups.add(plan);
             records.create(
                     plan, runcOptions.of(plan.spec()), OciSpec.write(complete, user, devices, host, seccompFilters));
             try {
-                tasks.create(plan, mounts, inputs.prepare(plan));
+                tasks.create(plan, root, inputs.prepare(plan));
                 if (plan.resources().getReservations().getMemoryBytes() > 0) {
                     protection.containerAdded();
                 }
             } catch (RuntimeFailure e) {
                 if (!e.temporary()) {
                     records.delete(id);
+                    cgroups.remove(id);
                 }
                 throw e;
             }
@@ -210,7 +215,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
         return new ContainerExit(
                 process.getExitStatus(),
                 instant(process.getExitedAt()),
-                CgroupFiles.oomKilled(host.cgroupOf(containerId)));
+                CgroupFiles.oomKilled(cgroups.of(containerId)));
     }
 
     @Override
@@ -233,6 +238,7 @@ public final class ContainerdRuntime implements ContainerRuntime {
             }
         }
         records.delete(containerId);
+        cgroups.remove(containerId);
         inputs.remove(containerId);
         protection.containerRemoved();
     }
@@ -320,12 +326,12 @@ public final class ContainerdRuntime implements ContainerRuntime {
 
     @Override
     public Optional<ContainerStats> stats(String containerId) {
-        return CgroupFiles.stats(host.cgroupOf(containerId));
+        return CgroupFiles.stats(cgroups.of(containerId));
     }
 
     @Override
     public List<Integer> processes(String containerId) {
-        return CgroupFiles.processes(host.cgroupOf(containerId));
+        return CgroupFiles.processes(cgroups.of(containerId));
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.muster.worker.runtime.containerd;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Device;
+import dev.muster.api.DeviceLimit;
+import dev.muster.api.KernelSettings;
 import dev.muster.api.container.DeviceRules;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.oci.HostDevice;
@@ -12,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +60,23 @@ final class HostDevices {
             found.addAll(wanted);
         }
         return List.copyOf(found);
+    }
+
+    /** The block devices for which a container has limits, by their paths. */
+    static Map<String, HostDevice> limited(KernelSettings kernel) {
+        var found = new HashMap<String, HostDevice>();
+        DeviceRules.limits(kernel).values().stream()
+                .flatMap(List::stream)
+                .map(DeviceLimit::getPath)
+                .forEach(path -> {
+                    var devices = find(Device.newBuilder().setSource(path).build());
+                    if (devices.size() > 1 || !devices.getFirst().type().equals("b")) {
+                        throw new RuntimeFailure(
+                                RuntimeFailure.Kind.INVALID, "cannot limit " + path + ": it is not a block device");
+                    }
+                    found.put(path, devices.getFirst());
+                });
+        return found;
     }
 
     private static List<HostDevice> find(Device device) {

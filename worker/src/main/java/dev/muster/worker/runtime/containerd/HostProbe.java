@@ -69,12 +69,15 @@ public final class HostProbe {
     }
 
     /** The security features that confine containers here, in the format of Docker's API. */
-    public static List<String> securityOptions() {
+    public static List<String> securityOptions(boolean mapsUsers) {
         List<String> result = new ArrayList<>();
         if (AppArmor.loaded()) {
             result.add("name=apparmor");
         }
         result.add("name=seccomp,profile=builtin");
+        if (mapsUsers) {
+            result.add("name=userns");
+        }
         if (CgroupFiles.unified()) {
             result.add("name=cgroupns");
         }

@@ -32,6 +32,10 @@ public final class KeptContainers {
         this.release = release;
     }
 
+    public boolean hasCgroup2() {
+        return host.cgroup2();
+    }
+
     public void makeFiles(String containerId, ImageHandle image) {
         disks.keep(containerId, image);
     }

@@ -41,9 +41,22 @@ public record HostFeatures(
         }
     }
 
-    /** The cgroup of one container, as runc takes it. */
-    public String cgroupOf(String containerId) {
-        return (cgroupParent.equals("/") ? "" : cgroupParent) + "/" + containerId;
+    /**
+     * The cgroup of one container, as runc takes it.
+     *
+     * @param chosen its own parent: a path, which may be relative to the usual one, or a slice of systemd
+     */
+    public String cgroupOf(String containerId, String chosen) {
+        var parent = Path.of(cgroupParent).resolve(chosen);
+        if (chosen.endsWith(".slice") && !chosen.contains("/")) {
+            // The slice a-b.slice is in a.slice.
+            parent = Path.of("/");
+            for (int dash = chosen.indexOf('-'); dash > 0; dash = chosen.indexOf('-', dash + 1)) {
+                parent = parent.resolve(chosen.substring(0, dash) + ".slice");
+            }
+            parent = parent.resolve(chosen);
+        }
+        return parent.resolve(containerId).toString();
     }
 
     boolean kernelAtLeast(int major, int minor) {

@@ -3,7 +3,9 @@ package dev.muster.worker.runtime.oci;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.container.DeviceRules;
 import java.util.List;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /** The devices part of a spec: the devices created in the container, and its access to each. */
@@ -33,8 +35,9 @@ final class OciDevices {
      *
      * @param privileged true allows everything; false allows only creating nodes, the harmless default devices and the
      *     given devices
+     * @param more rules in the kernel's form
      */
-    static ArrayNode rules(boolean privileged, List<HostDevice> devices) {
+    static ArrayNode rules(boolean privileged, List<HostDevice> devices, List<String> more) {
         ArrayNode rules = JsonNodeFactory.instance.arrayNode();
         rules.addObject().put("allow", privileged).put("access", ALL);
         if (privileged) {
@@ -52,7 +55,16 @@ final class OciDevices {
         allow(rules, "c", 5L, 2L, ALL); // ptmx
         allow(rules, "c", 136L, null, ALL); // pts
         devices.forEach(device -> allow(rules, device.type(), device.major(), device.minor(), device.access()));
+        more.stream()
+                .map(DeviceRules.CGROUP_RULE::matcher)
+                .filter(Matcher::matches)
+                .forEach(rule ->
+                        allow(rules, rule.group(1), number(rule.group(2)), number(rule.group(3)), rule.group(4)));
         return rules;
+    }
+
+    private static @Nullable Long number(String text) {
+        return text.equals("*") ? null : Long.valueOf(text);
     }
 
     private static void allow(ArrayNode rules, String type, @Nullable Long major, @Nullable Long minor, String access) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.worker.runtime.ContainerMount;
 import dev.muster.worker.runtime.ContainerMount.Propagation;
 import dev.muster.worker.runtime.ContainerPlan;
@@ -35,6 +36,9 @@ final class OciMounts {
             if (!wanted.add(normal(mount.target()))) {
                 throw new RuntimeFailure(RuntimeFailure.Kind.INVALID, "duplicate mount point: " + mount.target());
             }
+        }
+        if (plan.kernel().getIpcMode().equals(SharedNamespaces.NONE)) {
+            wanted.add("/dev/shm");
         }
         List<Entry> entries = new ArrayList<>();
         for (Entry each : defaults()) {

@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ContainerLimits;
 import dev.muster.api.ResourceRequirements;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.container.DeviceRules;
 import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.RuntimeFailure;
+import java.util.Map;
+import java.util.Objects;
 
-/** The cgroup part of a spec: memory, processor time, number of processes, devices. */
+/** The cgroup part of a spec: memory, processor time, number of processes, devices, disks. */
 public final class OciResources {
 
     /** Docker's period; a shorter one costs more switching, a longer one makes bursts longer. */
@@ -23,11 +26,34 @@ public final class OciResources {
 
     private OciResources() {}
 
-    /** @param devices the rules for the container's access to devices */
-    static ObjectNode of(ContainerPlan plan, ArrayNode devices, HostFeatures host) {
+    /**
+     * @param devices the rules for the container's access to devices
+     * @param disks the devices for which the plan has limits, by path
+     */
+    static ObjectNode of(ContainerPlan plan, ArrayNode devices, Map<String, HostDevice> disks, HostFeatures host) {
         ObjectNode resources = JsonNodeFactory.instance.objectNode().set("devices", devices);
         var limits = plan.standalone().map(StandaloneSpec::getLimits).orElseGet(() -> limits(plan.resources()));
-        return resources.setAll(of(limits, host));
+        resources.setAll(of(limits, host));
+        var kernel = plan.kernel();
+        if (kernel.getOomKillDisable() && !host.cgroup2()) {
+            resources.withObjectProperty("memory").put("disableOOMKiller", true);
+        }
+        if (kernel.hasMemorySwappiness() && !host.cgroup2()) {
+            resources.withObjectProperty("memory").put("swappiness", kernel.getMemorySwappiness());
+        }
+        DeviceRules.limits(kernel).forEach((name, all) -> {
+            for (var limit : all) {
+                var disk = Objects.requireNonNull(disks.get(limit.getPath()));
+                resources
+                        .withObjectProperty("blockIO")
+                        .withArrayProperty(name)
+                        .addObject()
+                        .put("major", disk.major())
+                        .put("minor", disk.minor())
+                        .put(name.startsWith("weight") ? "weight" : "rate", limit.getValue());
+            }
+        });
+        return resources;
     }
 
     /** A service's limits, as those of one container. */

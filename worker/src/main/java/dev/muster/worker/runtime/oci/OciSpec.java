@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Privileges;
-import dev.muster.worker.runtime.ContainerNetwork;
+import dev.muster.api.container.SharedNamespaces;
 import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -48,15 +48,22 @@ public final class OciSpec {
     private OciSpec() {}
 
     /**
+     * The devices of the host that a plan names.
+     *
+     * @param given those that the container gets
+     * @param limited those whose use is limited, by their paths in the plan
+     */
+    public record Devices(List<HostDevice> given, Map<String, HostDevice> limited) {}
+
+    /**
      * The whole spec as JSON.
      *
-     * @param devices the host devices that the container gets
      * @param filters for OCI runtimes that accept compiled seccomp filters
      */
     public static byte[] write(
             ContainerPlan plan,
             ContainerUser user,
-            List<HostDevice> devices,
+            Devices devices,
             HostFeatures host,
             Optional<SeccompFilters> filters) {
         ContainerSpec spec = plan.spec();
@@ -66,13 +73,19 @@ public final class OciSpec {
         root.put("ociVersion", "1.0.2");
         root.set("process", OciProcess.of(plan, user, capabilities, host));
         root.putObject("root").put("path", "rootfs").put("readonly", spec.getReadOnly());
-        root.put("hostname", plan.hostname());
+        var kernel = plan.kernel();
+        if (!kernel.getUtsMode().equals(SharedNamespaces.HOST)) {
+            root.put("hostname", plan.hostname());
+        }
+        kernel.getAnnotationsMap()
+                .forEach((key, value) -> root.withObjectProperty("annotations").put(key, value));
         root.set("mounts", OciMounts.of(plan, host));
         ObjectNode linux = root.putObject("linux");
-        linux.set("devices", OciDevices.nodes(devices));
-        linux.set("resources", OciResources.of(plan, OciDevices.rules(spec.getPrivileged(), devices), host));
-        linux.put("cgroupsPath", host.cgroupOf(plan.id()));
-        linux.set("namespaces", namespaces(plan.network(), host));
+        linux.set("devices", OciDevices.nodes(devices.given()));
+        var rules = OciDevices.rules(spec.getPrivileged(), devices.given(), kernel.getDeviceCgroupRulesList());
+        linux.set("resources", OciResources.of(plan, rules, devices.limited(), host));
+        linux.put("cgroupsPath", host.cgroupOf(plan.id(), kernel.getCgroupParent()));
+        OciNamespaces.addTo(linux, plan, host);
         if (!spec.getPrivileged()) {
             ArrayNode masked = OciProcess.strings(MASKED_PATHS);
             host.thermalPaths().forEach(masked::add);
@@ -80,11 +93,12 @@ public final class OciSpec {
             linux.set("readonlyPaths", OciProcess.strings(READONLY_PATHS));
         }
         ObjectNode sysctls = linux.putObject("sysctl");
-        Sysctls.of(spec.getSysctlsMap(), plan.network()).forEach(sysctls::put);
+        Sysctls.of(plan).forEach(sysctls::put);
         OciMounts.rootPropagation(plan).ifPresent(each -> linux.put("rootfsPropagation", each));
         seccomp(spec, capabilities, host).ifPresent(profile -> {
             linux.set("seccomp", profile);
-            filters.ifPresent(each -> root.putObject("annotations").put(SeccompFilters.ANNOTATION, each.of(profile)));
+            filters.ifPresent(
+                    each -> root.withObjectProperty("annotations").put(SeccompFilters.ANNOTATION, each.of(profile)));
         });
         return bytes(root);
     }
@@ -141,23 +155,6 @@ public final class OciSpec {
         if (!spec.getIsolation().isEmpty() && !spec.getIsolation().equals("default")) {
             throw unsupported("isolation '" + spec.getIsolation() + "' is for Windows containers: use default");
         }
-    }
-
-    private static ArrayNode namespaces(ContainerNetwork network, HostFeatures host) {
-        ArrayNode result = JsonNodeFactory.instance.arrayNode();
-        for (String type : List.of("mount", "uts", "pid", "ipc")) {
-            result.addObject().put("type", type);
-        }
-        switch (network) {
-            case ContainerNetwork.Namespace(var path) ->
-                result.addObject().put("type", "network").put("path", path.toString());
-            case ContainerNetwork.Isolated() -> result.addObject().put("type", "network");
-            case ContainerNetwork.Host() -> {}
-        }
-        if (host.cgroup2()) {
-            result.addObject().put("type", "cgroup");
-        }
-        return result;
     }
 
     private static Optional<ObjectNode> seccomp(ContainerSpec spec, List<String> capabilities, HostFeatures host) {

@@ -2,6 +2,7 @@ package dev.muster.worker.runtime.oci;
 
 import dev.muster.api.container.KernelRules;
 import dev.muster.worker.runtime.ContainerNetwork;
+import dev.muster.worker.runtime.ContainerPlan;
 import dev.muster.worker.runtime.RuntimeFailure;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,15 +13,22 @@ final class Sysctls {
     private Sysctls() {}
 
     /** The spec's parameters on top of Docker's defaults, which let any user bind low ports and send pings. */
-    static Map<String, String> of(Map<String, String> wanted, ContainerNetwork network) {
+    static Map<String, String> of(ContainerPlan plan) {
+        var wanted = plan.spec().getSysctlsMap();
+        var network = plan.network();
         KernelRules.problem(wanted).ifPresent(problem -> {
             throw invalid(problem);
         });
         boolean hostNetwork = network instanceof ContainerNetwork.Host;
         Map<String, String> result = new TreeMap<>();
-        if (!hostNetwork) {
+        if (!plan.kernel().getDomainname().isEmpty()) {
+            result.put("kernel.domainname", plan.kernel().getDomainname());
+        }
+        if (!hostNetwork && !(network instanceof ContainerNetwork.Shared)) {
             result.put("net.ipv4.ip_unprivileged_port_start", "0");
-            result.put("net.ipv4.ping_group_range", "0 2147483647");
+            result.put(
+                    "net.ipv4.ping_group_range",
+                    "0 " + plan.users().map(users -> users.ids().size() - 1).orElse((long) Integer.MAX_VALUE));
         }
         for (Map.Entry<String, String> each : wanted.entrySet()) {
             String name = KernelRules.sysctl(each.getKey());

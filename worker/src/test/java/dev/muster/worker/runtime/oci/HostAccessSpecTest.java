@@ -60,7 +60,12 @@ class HostAccessSpecTest {
                 List.of(),
                 Optional.empty());
         return new ObjectMapper()
-                .readTree(OciSpec.write(plan, ContainerUser.root(), List.of(devices), HOST, Optional.empty()));
+                .readTree(OciSpec.write(
+                        plan,
+                        ContainerUser.root(),
+                        new OciSpec.Devices(List.of(devices), Map.of()),
+                        HOST,
+                        Optional.empty()));
     }
 
     @Test

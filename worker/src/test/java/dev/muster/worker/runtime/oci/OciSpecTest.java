@@ -104,7 +104,9 @@ class OciSpecTest {
                 mounts,
                 Optional.empty());
         try {
-            return new ObjectMapper().readTree(OciSpec.write(plan, ContainerUser.root(), List.of(), host, filters));
+            return new ObjectMapper()
+                    .readTree(OciSpec.write(
+                            plan, ContainerUser.root(), new OciSpec.Devices(List.of(), Map.of()), host, filters));
         } catch (IOException e) {
             throw new AssertionError(e);
         }
