@@ -73,7 +73,10 @@ final class LocalNetworks implements AutoCloseable {
 
     /** The addresses of the hosts through which clients of published ports enter; empty without an ingress network. */
     SortedSet<Ipv4> entries() {
-        return ingress().map(LocalNetwork::tables).map(SandboxBuilder::entries).orElseGet(TreeSet::new);
+        return ingress()
+                .map(LocalNetwork::tables)
+                .map(OverlayEndpoints::entries)
+                .orElseGet(TreeSet::new);
     }
 
     /** Whether clients come in over IPv6 through any host. */

@@ -1,6 +1,6 @@
 package dev.muster.net;
 
-import dev.muster.api.NetworkAttachment;
+import dev.muster.api.Ipv6Subnet;
 import dev.muster.net.dns.ResolvConf;
 import dev.muster.net.dns.ResolverSockets;
 import dev.muster.net.lb.Nftables;
@@ -14,14 +14,10 @@ import dev.muster.net.plan.BridgeEndpoint;
 import dev.muster.net.plan.InterfaceAddress;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
-import dev.muster.net.plan.NetworkTables;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,24 +30,23 @@ final class SandboxBuilder {
     private final NamespacePins pins;
     private final HostSide host;
     private final LocalNetworks networks;
+    private final OverlayEndpoints endpoints;
     private final SandboxRoutes routes;
 
     SandboxBuilder(NamespacePins pins, HostSide host, LocalNetworks networks) {
         this.pins = pins;
         this.host = host;
         this.networks = networks;
+        this.endpoints = new OverlayEndpoints(networks);
         this.routes = new SandboxRoutes(host);
     }
 
-    /** An attachment with its network. */
-    private record Endpoint(LocalNetwork network, InterfaceAddress address, int position) {}
-
     /** @throws OverlayException if the spec is invalid or names something that does not exist */
     private void check(SandboxSpec spec) {
-        for (var endpoint : endpoints(spec)) {
-            if (endpoint.network.holds(endpoint.address.address())) {
-                throw OverlayException.temporary("address " + endpoint.address + " in network "
-                        + endpoint.network.tables().name() + " is held by another container of this node");
+        for (var endpoint : endpoints.of(spec)) {
+            if (endpoint.network().holds(endpoint.address().address())) {
+                throw OverlayException.temporary("address " + endpoint.address() + " in network "
+                        + endpoint.network().tables().name() + " is held by another container of this node");
             }
         }
         try {
@@ -71,11 +66,11 @@ final class SandboxBuilder {
     private SandboxSpec assign(SandboxSpec wanted, List<BridgeEndpoint> held) {
         var spec = wanted.with(host.bridges().assign(wanted.local(), held));
         for (var local : spec.bridges()) {
-            for (var overlay : endpoints(spec)) {
-                if (local.address().subnet().overlaps(overlay.address.subnet())) {
+            for (var overlay : endpoints.of(spec)) {
+                if (local.address().subnet().overlaps(overlay.address().subnet())) {
                     throw OverlayException.fatal(
                             "the subnets of the networks " + local.network().name() + " and "
-                                    + overlay.network.tables().name() + " overlap: a container cannot be in both");
+                                    + overlay.network().tables().name() + " overlap: a container cannot be in both");
                 }
             }
         }
@@ -83,8 +78,8 @@ final class SandboxBuilder {
     }
 
     private Optional<Ipv4> egress(SandboxSpec spec, Optional<Ipv4> held) {
-        var overlays = endpoints(spec).stream()
-                .map(endpoint -> endpoint.network.tables())
+        var overlays = endpoints.of(spec).stream()
+                .map(endpoint -> endpoint.network().tables())
                 .toList();
         // Connections to the outside would end if a new bridge network took the place of the link.
         boolean inUse = held.isPresent() && overlays.stream().anyMatch(overlay -> !overlay.internal());
@@ -111,12 +106,10 @@ final class SandboxBuilder {
         connect(record, _ -> true, inside);
         var sockets = ResolverSockets.open(0, 0);
         try (var nftables = Nftables.open()) {
-            writeTables(
-                    nftables::run,
-                    () -> Preflight.probe(Preflight::mesh),
-                    sockets.udpPort(),
-                    sockets.tcpPort(),
-                    ingress(record, true));
+            var ingress = endpoints.ingress(record, true);
+            var tables = SandboxTable.first(
+                    sockets.udpPort(), sockets.tcpPort(), ingress, record.spec().mapsUsers());
+            writeTables(() -> nftables.run(tables), () -> ingress.flatMap(_ -> Preflight.probe(Preflight::mesh)));
         } catch (RuntimeException e) {
             sockets.close();
             throw e;
@@ -130,16 +123,11 @@ final class SandboxBuilder {
      * @param meshCheck asked only after a refusal
      * @throws OverlayException fatal, if the sandbox is in the routing mesh and the kernel cannot do that
      */
-    static void writeTables(
-            Consumer<String> nftables,
-            Supplier<Optional<PreflightFinding>> meshCheck,
-            int dnsUdpPort,
-            int dnsTcpPort,
-            Optional<SandboxTable.Ingress> ingress) {
+    static void writeTables(Runnable write, Supplier<Optional<PreflightFinding>> meshCheck) {
         try {
-            nftables.accept(SandboxTable.first(dnsUdpPort, dnsTcpPort, ingress));
+            write.run();
         } catch (NftablesException e) {
-            ingress.flatMap(_ -> meshCheck.get()).ifPresent(missing -> {
+            meshCheck.get().ifPresent(missing -> {
                 throw OverlayException.fatal(missing.problem() + " " + missing.remedy());
             });
             throw e;
@@ -153,11 +141,16 @@ final class SandboxBuilder {
      */
     private void connect(SandboxRecord record, Predicate<String> wanted, NetworkNamespace inside) {
         var links = new SandboxLinks();
-        for (var endpoint : endpoints(record)) {
-            var address = endpoint.address.address();
-            if (wanted.test(endpoint.network.tables().id())) {
-                endpoint.network.plug(address, end(inside, SandboxLinks.Link.at(endpoint.position), new Mac(address)));
-                SandboxRoutes.overlay(links, endpoint.position, endpoint.address, endpoint.network.tables());
+        for (var endpoint : endpoints.of(record)) {
+            var address = endpoint.address().address();
+            if (wanted.test(endpoint.network().tables().id())) {
+                endpoint.network()
+                        .plug(address, end(inside, SandboxLinks.Link.at(endpoint.position()), new Mac(address)));
+                var tables = endpoint.network().tables();
+                SandboxRoutes.overlay(links, endpoint.position(), endpoint.address(), tables);
+                if (tables.ingress() && record.spec().mapsUsers()) {
+                    SandboxRoutes.waysBack(links, endpoint.position(), tables, false);
+                }
             }
         }
         for (var endpoint : record.spec().bridges()) {
@@ -187,9 +180,9 @@ final class SandboxBuilder {
      */
     boolean repair(SandboxRecord record) {
         var lost = new HashSet<String>();
-        endpoints(record).stream()
-                .filter(endpoint -> endpoint.network.lost(endpoint.address.address()))
-                .forEach(endpoint -> lost.add(endpoint.network.tables().id()));
+        endpoints.of(record).stream()
+                .filter(endpoint -> endpoint.network().lost(endpoint.address().address()))
+                .forEach(endpoint -> lost.add(endpoint.network().tables().id()));
         record.spec().bridges().stream()
                 .filter(endpoint -> endpoint.network().isMacvlan()
                         ? !has(record, endpoint)
@@ -262,28 +255,59 @@ final class SandboxBuilder {
 
     /** Rewrites a sandbox's tables. */
     void rewrite(SandboxRecord record) {
-        run(record, SandboxTable.rewrite(record.dnsUdpPort(), record.dnsTcpPort(), ingress(record, record.zones())));
+        run(
+                record,
+                SandboxTable.rewrite(
+                        record.dnsUdpPort(),
+                        record.dnsTcpPort(),
+                        endpoints.ingress(record, record.zones()),
+                        record.spec().mapsUsers()));
+        routeBack(record);
     }
 
     /** Tells a sandbox on the ingress network through which hosts clients come in. */
     void updateEntries(SandboxRecord record) {
-        ingress(record, record.zones()).ifPresent(on -> run(record, SandboxTable.entries(on.entries())));
+        endpoints.ingress(record, record.zones()).ifPresent(on -> run(record, SandboxTable.entries(on.entries())));
+        routeBack(record);
+    }
+
+    private void routeBack(SandboxRecord record) {
+        endpoints.of(record).stream()
+                .filter(endpoint ->
+                        record.spec().mapsUsers() && endpoint.network().tables().ingress())
+                .forEach(endpoint -> inside(record, _ -> {
+                    var links = new SandboxLinks();
+                    SandboxRoutes.waysBack(
+                            links, endpoint.position(), endpoint.network().tables(), false);
+                    links.execute();
+                }));
     }
 
     /** Gives a sandbox IPv6 on the links through which IPv6 clients may come, and on its way out. Idempotent. */
     void addIpv6(SandboxRecord record) {
-        var mesh = endpoints(record).stream()
-                .filter(endpoint -> endpoint.network.tables().ingress() && networks.meshHasIpv6())
+        var mesh = endpoints.of(record).stream()
+                .filter(endpoint -> endpoint.network().tables().ingress() && networks.meshHasIpv6())
                 .findFirst();
         boolean direct = record.routedAddress().isPresent() && host.ipv6().active();
         if (mesh.isEmpty() && !direct) {
             return;
         }
-        mesh.flatMap(_ -> ingress(record, true)).ifPresent(on -> run(record, SandboxTable.ipv6(on)));
+        mesh.flatMap(_ -> endpoints.ingress(record, true)).ifPresent(on -> run(record, SandboxTable.ipv6(on)));
+        record.gateway()
+                .filter(_ -> direct && !record.hostPorts().isEmpty())
+                .ifPresent(gateway -> gateway.address6()
+                        .ifPresent(own -> run(
+                                record, SandboxTable.ownIpv6(gateway.address().address(), Ipv6Subnet.text(own)))));
         inside(record, _ -> {
             var links = new SandboxLinks();
-            mesh.ifPresent(endpoint ->
-                    SandboxRoutes.meshIpv6(links, endpoint.position, endpoint.address, endpoint.network.tables()));
+            mesh.ifPresent(endpoint -> SandboxRoutes.meshIpv6(
+                    links,
+                    endpoint.position(),
+                    endpoint.address(),
+                    endpoint.network().tables()));
+            mesh.filter(_ -> record.spec().mapsUsers())
+                    .ifPresent(endpoint -> SandboxRoutes.waysBack(
+                            links, endpoint.position(), endpoint.network().tables(), true));
             if (direct) {
                 routes.derivedIpv6(links, record);
             }
@@ -327,77 +351,7 @@ final class SandboxBuilder {
         }
     }
 
-    private List<Endpoint> endpoints(SandboxRecord record) {
-        var attachments = record.spec().attachments();
-        return endpoints(record.spec()).stream()
-                .map(endpoint -> new Endpoint(
-                        endpoint.network,
-                        endpoint.address,
-                        record.links()
-                                .indexOf(attachments.get(endpoint.position).getNetworkId())))
-                .toList();
-    }
-
-    private List<Endpoint> endpoints(SandboxSpec spec) {
-        var endpoints = new ArrayList<Endpoint>();
-        var seen = new HashSet<String>();
-        for (var attachment : spec.attachments()) {
-            var network = network(spec, attachment);
-            if (!seen.add(attachment.getNetworkId())) {
-                throw OverlayException.fatal("sandbox " + spec.id() + " is attached to network "
-                        + network.tables().name() + " twice");
-            }
-            endpoints.add(new Endpoint(network, address(spec, attachment, network.tables()), endpoints.size()));
-        }
-        return endpoints;
-    }
-
-    private LocalNetwork network(SandboxSpec spec, NetworkAttachment attachment) {
-        return networks.get(attachment.getNetworkId())
-                .orElseThrow(() -> OverlayException.temporary("sandbox " + spec.id() + " wants network "
-                        + attachment.getNetworkId()
-                        + ", which this node does not take part in: "
-                        + networks.whyMissing(attachment.getNetworkId())));
-    }
-
-    private static InterfaceAddress address(SandboxSpec spec, NetworkAttachment attachment, NetworkTables tables) {
-        InterfaceAddress address;
-        try {
-            address = InterfaceAddress.parse(attachment.getAddress());
-        } catch (IllegalArgumentException e) {
-            throw OverlayException.fatal(
-                    "sandbox " + spec.id() + " in network " + tables.name() + ": " + e.getMessage(), e);
-        }
-        if (!tables.subnets().all().contains(address.subnet())) {
-            throw OverlayException.fatal("sandbox " + spec.id() + ": " + address + " is not in the subnet of network "
-                    + tables.name() + ", where this node is " + tables.nodeAddress());
-        }
-        return address;
-    }
-
     private static PeerEnd end(NetworkNamespace inside, SandboxLinks.Link link, Mac mac) {
         return new PeerEnd(inside, SandboxLinks.name(link.position()), link.index(), mac);
-    }
-
-    private Optional<SandboxTable.Ingress> ingress(SandboxRecord record, boolean zones) {
-        return endpoints(record).stream()
-                .filter(endpoint -> endpoint.network.tables().ingress())
-                .findFirst()
-                .map(endpoint -> new SandboxTable.Ingress(
-                        SandboxLinks.name(endpoint.position),
-                        SandboxLinks.name(record.egressPosition()),
-                        record.egress().orElseThrow(),
-                        entries(endpoint.network.tables()),
-                        zones));
-    }
-
-    /** Every host's address on the ingress network, including this host's. */
-    static SortedSet<Ipv4> entries(NetworkTables ingress) {
-        var entries = new TreeSet<Ipv4>();
-        entries.add(ingress.nodeAddress().address());
-        for (var peer : ingress.peers().values()) {
-            entries.add(InterfaceAddress.parse(peer.getAddress()).address());
-        }
-        return entries;
     }
 }

@@ -43,8 +43,16 @@ record SandboxRoutes(HostSide host) {
     }
 
     static void meshIpv6(SandboxLinks links, int position, InterfaceAddress address, NetworkTables ingress) {
-        links.answerIpv6(
-                SandboxLinks.Link.at(position), address, ingress.nodeAddress().address(), REPLY_TABLE);
+        if (links.answerIpv6(
+                SandboxLinks.Link.at(position), address, ingress.nodeAddress().address(), REPLY_TABLE)) {
+            links.markedIpv6(SandboxTable.MARK, SandboxTable.MARK_MASK, REPLY_TABLE);
+        }
+    }
+
+    /** For a container with mapped users: a route for the replies through each host. See {@link SandboxTable}. */
+    static void waysBack(SandboxLinks links, int position, NetworkTables ingress, boolean ipv6) {
+        OverlayEndpoints.entries(ingress)
+                .forEach(host -> links.routeBack(position, SandboxTable.markOf(host), host, ipv6));
     }
 
     /** The default routes. A container with links reaches its neighbours on the egress bridge through the host. */

@@ -73,6 +73,10 @@ public record SandboxSpec(
         return new SandboxSpec(id, hostname, attachments, hostPorts, dnsServers, dnsSearch, dnsOptions, egress, other);
     }
 
+    boolean mapsUsers() {
+        return !local.getUserNamespace().isEmpty();
+    }
+
     List<BridgeEndpoint> bridges() {
         return local.getNetworksList().stream().map(BridgeEndpoint::new).toList();
     }

@@ -27,7 +27,9 @@ final class EgressHookTest {
     }
 
     private static void attach(Consumer<String> kernel, Optional<SandboxTable.Ingress> ingress) {
-        SandboxBuilder.writeTables(kernel, () -> Preflight.mesh(kernel), 1053, 1054, ingress);
+        SandboxBuilder.writeTables(
+                () -> kernel.accept(SandboxTable.first(1053, 1054, ingress, false)),
+                () -> ingress.flatMap(_ -> Preflight.mesh(kernel)));
     }
 
     @Test

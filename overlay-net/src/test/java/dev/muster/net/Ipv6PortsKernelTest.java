@@ -3,15 +3,20 @@ package dev.muster.net;
 import static dev.muster.net.OverlayConfig.Permission.IPV6_PORTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.LocalAttachments;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PublishMode;
+import dev.muster.net.dns.DnsClient;
 import dev.muster.net.link.InLab;
 import dev.muster.net.link.Lab;
 import dev.muster.net.link.NetworkNamespace;
 import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,10 +95,75 @@ final class Ipv6PortsKernelTest {
     }
 
     @Test
-    void containersBeginNoConnections() {
+    void containersReachTheOutsideButNeitherTheirHostNorClosedPorts() {
         cluster.traffic.serveTcp(cluster.hosts.get("a"), 22, "host");
-        assertThat(Lab.shell(web1, "! bash -c ': </dev/tcp/" + A + "/22'")).contains("unreachable");
+        cluster.traffic.serveTcp(cluster.client, 22, "far");
+        var bridge = BridgeKernelTest.network("app", "172.19.0.1/24").build();
+        cluster.overlays.get("a").define(List.of(bridge));
+        var bridged =
+                cluster.enter(cluster.overlays.get("a").attach(BridgeKernelTest.spec("one", List.of(80), bridge)));
+        cluster.traffic.serveTcp(bridged, 80, "one");
+        assertThat(Traffic.ask(cluster.client, A, 8080)).isEqualTo("one" + CLIENT);
+        for (var container : List.of(web1, bridged)) {
+            assertThat(Traffic.ask(container, CLIENT.strip(), 22)).isEqualTo("far 2001:db8:0:0:0:0:0:1");
+        }
+        assertThat(Traffic.ask(web1, A, 22)).doesNotStartWith("host");
         assertThat(Traffic.ask(web1, new DerivedIpv6(Ipv4.parse("10.0.0.2")).toString(), 22))
                 .doesNotStartWith("host");
+        cluster.overlays.get("a").closeToContainers(Set.of(new InetSocketAddress("10.88.0.9", 22)));
+        for (var container : List.of(web1, bridged)) {
+            assertThat(Traffic.ask(container, CLIENT.strip(), 22)).contains("refused");
+        }
+    }
+
+    @Test
+    void aPortOfAContainerWithItsOwnIpv6AddressAnswersDatagrams() {
+        var six = BridgeKernelTest.network("six", "172.19.0.1/24");
+        six.getIpamBuilder().addConfigsBuilder().setSubnet("2001:db8:6::/64").setGateway("2001:db8:6::1");
+        cluster.overlays.get("a").define(List.of(six.build()));
+        var port = ClusterTables.port(PortProtocol.PROTOCOL_UDP, 8053, 53).toBuilder()
+                .setPublishMode(PublishMode.PUBLISH_HOST)
+                .build();
+        var local = BridgeKernelTest.spec("own", List.of(), six.build()).local();
+        var own = cluster.enter(cluster.overlays
+                .get("a")
+                .attach(new SandboxSpec(
+                        "own", "own", List.of(), List.of(port), List.of(), List.of(), List.of(), false, local)));
+        cluster.traffic.serveUdp(own, 53, "own");
+        cluster.traffic.serveTcp(cluster.client, 22, "far");
+        assertThat(Traffic.askUdp(cluster.client, A, 8053)).isEqualTo("own" + CLIENT);
+        assertThat(Traffic.ask(own, CLIENT.strip(), 22)).isEqualTo("far 2001:db8:0:0:0:0:0:1");
+    }
+
+    @Test
+    void aTaskWithMappedUsersResolvesNamesAndAnswersThroughEachHost() throws IOException {
+        cluster.tables.without("ingress", "web1").without("ingress", "web2");
+        cluster.tables.task("ingress", "web3", "s1", "a", "10.0.0.13/24", true);
+        cluster.program();
+        var holder = new ProcessBuilder("unshare", "--map-root-user", "sh", "-c", "echo; exec cat").start();
+        try (var _ = holder.getOutputStream()) {
+            assertThat(holder.getInputStream().read()).isNotNegative();
+            var networks = List.of(
+                    ClusterTables.attachment("ingress", "10.0.0.13/24"),
+                    ClusterTables.attachment("front", "10.0.1.13/24"));
+            var mapped = LocalAttachments.newBuilder()
+                    .setUserNamespace("/proc/" + holder.pid() + "/ns/user")
+                    .build();
+            var task = cluster.enter(cluster.overlays
+                    .get("a")
+                    .attach(new SandboxSpec(
+                            "web3", "web3", networks, List.of(), List.of(), List.of(), List.of(), false, mapped)));
+            cluster.traffic.serveTcp(task, 8080, "web3");
+            cluster.traffic.serveUdp(task, 5353, "web3");
+            cluster.permit(IPV6_PORTS, true);
+            assertThat(BridgeKernelTest.resolve(task, "web", DnsClient.A)).containsExactly("10.0.1.100");
+        }
+        Map.of(A, CLIENT, C, CLIENT, "10.88.0.1", " 10.88.0.9", "10.88.0.3", " 10.88.0.9")
+                .forEach((host, client) -> {
+                    assertThat(Traffic.ask(cluster.client, host, 80)).as(host).isEqualTo("web3" + client);
+                    assertThat(Traffic.askUdp(cluster.client, host, 53))
+                            .as(host)
+                            .isEqualTo("web3" + client);
+                });
     }
 }

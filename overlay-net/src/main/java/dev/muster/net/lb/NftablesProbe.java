@@ -44,7 +44,7 @@ public final class NftablesProbe {
                             Map.of(),
                             Set.of(new HostTable.Target(SAMPLE, 80)),
                             Set.of())));
-            nftables.accept(SandboxTable.rewrite(1, 1, Optional.empty()));
+            nftables.accept(SandboxTable.rewrite(1, 1, Optional.empty(), false));
             return Optional.empty();
         } catch (NftablesException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -57,7 +57,8 @@ public final class NftablesProbe {
             nftables.accept(SandboxTable.rewrite(
                     1,
                     1,
-                    Optional.of(new SandboxTable.Ingress("lo", "lo", SAMPLE, new TreeSet<>(Set.of(SAMPLE)), true))));
+                    Optional.of(new SandboxTable.Ingress("lo", "lo", SAMPLE, new TreeSet<>(Set.of(SAMPLE)), true)),
+                    false));
             return Optional.empty();
         } catch (NftablesException e) {
             return Optional.of(String.valueOf(e.getMessage()));

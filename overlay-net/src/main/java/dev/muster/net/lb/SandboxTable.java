@@ -1,5 +1,6 @@
 package dev.muster.net.lb;
 
+import dev.muster.net.plan.DerivedIpv6;
 import dev.muster.net.plan.Ipv4;
 import dev.muster.net.plan.Mac;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import java.util.stream.Collectors;
  * client's address is. The incoming frame has the hardware address of that host's ingress link, and the connection is
  * marked accordingly. Replies get that mark, a separate route, and finally the host's hardware address. So only two
  * maps grow with the number of hosts, and the rules do not.
+ *
+ * <p>Newer kernels let no rule change a header in a namespace that belongs to mapped users. There, DNS queries are
+ * translated with NAT, and replies have a route for each host.
  *
  * <p>Pure text. An {@link Nftables} context that was opened in the namespace runs it.
  */
@@ -43,11 +47,11 @@ public final class SandboxTable {
     public record Ingress(String link, String egressLink, Ipv4 egressAddress, SortedSet<Ipv4> entries, boolean zones) {}
 
     /** Replaces the tables that {@link #first} made. */
-    public static String rewrite(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress) {
+    public static String rewrite(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress, boolean mappedUsers) {
         var text = new StringBuilder();
         remove(text, "ip");
         remove(text, "netdev");
-        return text.append(first(dnsUdpPort, dnsTcpPort, ingress)).toString();
+        return text.append(first(dnsUdpPort, dnsTcpPort, ingress, mappedUsers)).toString();
     }
 
     /** Deletes the table, whether or not it exists. */
@@ -60,9 +64,17 @@ public final class SandboxTable {
      * Creates the tables in a new namespace. It deletes nothing: after a deletion, closing the netlink connection has
      * to wait for all processors, which takes up to 20 ms.
      */
-    public static String first(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress) {
-        var text = new StringBuilder();
-        text.append("""
+    public static String first(int dnsUdpPort, int dnsTcpPort, Optional<Ingress> ingress, boolean mappedUsers) {
+        var text = new StringBuilder(mappedUsers ? translatedDns(dnsUdpPort, dnsTcpPort) : dns(dnsUdpPort, dnsTcpPort));
+        ingress.ifPresent(on -> text.append(frame(on))
+                .append(mappedUsers ? "" : exits(on.link))
+                .append(on.zones ? zones(on.link) : oneZone(on.link))
+                .append(entries(on.entries)));
+        return text.toString();
+    }
+
+    private static String dns(int udpPort, int tcpPort) {
+        return """
             table netdev %1$s {
               chain resolving {
                 type filter hook ingress device "lo" priority filter; policy accept;
@@ -72,14 +84,33 @@ public final class SandboxTable {
                 ip saddr 127.0.0.11 tcp sport %3$d tcp sport set 53
               }
             }
-            """.formatted(NAME, dnsUdpPort, dnsTcpPort));
-        ingress.ifPresent(on -> text.append(frame(on))
-                .append(on.zones ? zones(on.link) : oneZone(on.link))
-                .append(entries(on.entries)));
-        return text.toString();
+            """.formatted(NAME, udpPort, tcpPort);
     }
 
-    /** Creates or replaces the same return path for IPv6 clients. Zones work only together with a chain of type nat. */
+    private static String translatedDns(int udpPort, int tcpPort) {
+        return """
+            table ip %1$s {
+              chain resolving {
+                type nat hook output priority -100; policy accept;
+                ip daddr 127.0.0.11 udp dport 53 dnat to 127.0.0.11:%2$d
+                ip daddr 127.0.0.11 tcp dport 53 dnat to 127.0.0.11:%3$d
+              }
+            }
+            """.formatted(NAME, udpPort, tcpPort);
+    }
+
+    private static String exits(String link) {
+        return """
+            table netdev %1$s {
+              chain replying {
+                type filter hook egress device "%2$s" priority filter; policy accept;
+                ether daddr set meta mark map @exits
+              }
+            }
+            """.formatted(NAME, link);
+    }
+
+    /** Creates or replaces the same return path for IPv6 clients. */
     public static String ipv6(Ingress on) {
         return """
                 table ip6 %1$s
@@ -98,14 +129,37 @@ public final class SandboxTable {
                     }
                     chain answering {
                         type nat hook prerouting priority dstnat; policy accept;
+                        iifname "%2$s" meta l4proto tcp meta mark set ct mark
+                        iifname "%2$s" meta l4proto { udp, sctp } fib saddr oifname "%6$s" dnat to %7$s
                     }
                     chain replying {
-                        type filter hook output priority mangle; policy accept;
+                        type route hook output priority mangle; policy accept;
                         ct direction reply ct mark & 0x%3$x == 0x%4$x meta mark set ct mark
                     }
                 }
                 %5$s
-                """.formatted(NAME, on.link, MARK_MASK, MARK, entries(IpVersion.V6, on.entries));
+                """.formatted(
+                        NAME,
+                        on.link,
+                        MARK_MASK,
+                        MARK,
+                        entries(IpVersion.V6, on.entries),
+                        on.egressLink,
+                        new DerivedIpv6(on.egressAddress));
+    }
+
+    /** Passes what comes to published ports on to a container's own IPv6 address, from which its servers answer. */
+    public static String ownIpv6(Ipv4 derived, String own) {
+        return """
+                table ip6 %1$s-ports
+                flush table ip6 %1$s-ports
+                table ip6 %1$s-ports {
+                    chain arriving {
+                        type nat hook prerouting priority dstnat; policy accept;
+                        ip6 daddr %2$s dnat to %3$s
+                    }
+                }
+                """.formatted(NAME, new DerivedIpv6(derived), own);
     }
 
     /** Replaces the content of the maps. */
@@ -169,10 +223,6 @@ public final class SandboxTable {
               map exits {
                 type mark : ether_addr
               }
-              chain replying {
-                type filter hook egress device "%2$s" priority filter; policy accept;
-                ether daddr set meta mark map @exits
-              }
             }
             """.formatted(NAME, on.link, MARK_MASK, MARK, on.egressLink, on.egressAddress);
     }
@@ -211,7 +261,12 @@ public final class SandboxTable {
             """.formatted(NAME, link, MARK_MASK, MARK);
     }
 
+    /** The mark of the replies that return through a host. */
+    public static int markOf(Ipv4 host) {
+        return MARK | (host.bits() & ~MARK_MASK);
+    }
+
     private static String mark(Ipv4 host) {
-        return String.format("0x%08x", MARK | (host.bits() & ~MARK_MASK));
+        return String.format("0x%08x", markOf(host));
     }
 }

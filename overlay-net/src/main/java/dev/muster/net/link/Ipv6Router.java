@@ -73,7 +73,7 @@ public final class Ipv6Router {
 
     /** Also restores what a new bridge lacks: IPv6 itself, and the route. */
     private State observe() {
-        var own = named(Ipv6Requests.globalAddresses(socket));
+        var own = named(Ipv6Requests.globalAddresses(socket, _ -> true));
         if (own.isEmpty()) {
             namespace.run(() -> Ipv6Requests.require(bridge));
         }

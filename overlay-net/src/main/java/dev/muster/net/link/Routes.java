@@ -26,6 +26,8 @@ final class Routes {
     private static final int RTA_OIF = 4;
     private static final int RTA_GATEWAY = 5;
     private static final int RTA_PREFSRC = 7;
+    private static final int RTA_TABLE = 15;
+    private static final int FRA_PRIORITY = 6;
     private static final int FRA_FWMARK = 10;
     private static final int FRA_TABLE = 15;
     private static final int FRA_FWMASK = 16;
@@ -95,6 +97,25 @@ final class Routes {
                 .attribute(FRA_FWMASK, mask)
                 .attribute(FRA_TABLE, table)
                 .tolerating(Errno.EEXIST);
+    }
+
+    /** With a priority, the same rule is not added twice. */
+    static NetlinkRequest markRule(int mark, int mask, int table, int family, int priority) {
+        return markRule(mark, mask, table).family(family).attribute(FRA_PRIORITY, priority);
+    }
+
+    /** Sends the packets that have exactly this mark to a gateway, before all other rules. The mark also names their table. */
+    static List<NetlinkRequest> ofMark(int mark, byte[] gateway, int index) {
+        int family = gateway.length == Integer.BYTES ? NetlinkRequest.Family.INET : NetlinkRequest.Family.INET6;
+        return List.of(
+                new NetlinkRequest("add the route of mark " + mark, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL)
+                        .route(0, 0, RTPROT_STATIC, RT_SCOPE_UNIVERSE, RTN_UNICAST)
+                        .family(family)
+                        .attribute(RTA_TABLE, mark)
+                        .attribute(RTA_GATEWAY, gateway)
+                        .attribute(RTA_OIF, index)
+                        .tolerating(Errno.EEXIST),
+                markRule(mark, -1, mark, family, 1));
     }
 
     /** The routes of the main table, without default routes. */

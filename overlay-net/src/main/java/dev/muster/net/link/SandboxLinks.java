@@ -159,11 +159,23 @@ public final class SandboxLinks {
         requests.add(Routes.markRule(mark, mask, table));
     }
 
-    /** Lets the container answer clients that come over IPv6 by this link. */
-    public void answerIpv6(Link link, InterfaceAddress address, Ipv4 gateway, int table) {
-        if (deriveIpv6(link, address, gateway)) {
-            requests.addAll(DerivedIpv6Requests.replyRoute(link.index, address.address(), gateway, table));
-        }
+    /** Sends the packets that have exactly this mark to a host on the link. */
+    public void routeBack(int position, int mark, Ipv4 host, boolean ipv6) {
+        int index = index(position);
+        requests.add(
+                ipv6 ? DerivedIpv6Requests.neighbour(index, host, new Mac(host)) : Neighbours.neighbour(index, host));
+        requests.addAll(Routes.ofMark(mark, ipv6 ? DerivedIpv6Requests.derived(host) : host.octets(), index));
+    }
+
+    /** Lets the container answer clients that come over IPv6 by this link. False if the link cannot have IPv6. */
+    public boolean answerIpv6(Link link, InterfaceAddress address, Ipv4 gateway, int table) {
+        return deriveIpv6(link, address, gateway)
+                && requests.addAll(DerivedIpv6Requests.replyRoute(link.index, address.address(), gateway, table));
+    }
+
+    /** The rule of {@link #markedRoute} for IPv6. */
+    public void markedIpv6(int mark, int mask, int table) {
+        requests.add(Routes.markRule(mark, mask, table, NetlinkRequest.Family.INET6, table));
     }
 
     /** Lets the container reach the outside over IPv6 by this link. */
