@@ -43,6 +43,8 @@
 #       throughput by address, virtual address and published port, compared with a manually configured VXLAN, also with
 #       5,000 services; DNS at 10,000 queries/s; the time until a change reaches the last node's table, with 3 real
 #       nodes and with 100 additional simulated ones
+#   bench.sh bridge [--against SOCKET[=IMAGE]] [--rounds N] [--dir DIR]
+#       the start of a container in a bridge network and the throughput there, in turns with another engine
 #   bench.sh zero-loss [--dir DIR]
 #       100,000 requests to a service without a health check, while it is updated, scaled and drained and the leader dies; then new
 #       connections while a host loses its power
@@ -118,7 +120,7 @@ prepare() {
 
 clean_up() {
     "$deploy/cluster.sh" down --dir "$dir"
-    case $name in start | fleet) rm -rf "$MUSTER_PACKAGE" ;; esac
+    case $name in start | fleet | bridge) rm -rf "$MUSTER_PACKAGE" ;; esac
 }
 
 # number OPTION VALUE: checks that the value is a number of up to seven digits.
@@ -155,7 +157,7 @@ start)
     if [ ${#against[@]} -gt 0 ]; then shape=(--managers 3 --workers 0); fi
     ;;
 net | soak) shape=(--managers 1 --workers 2) ;;
-metrics) shape=(--managers 1 --workers 0) ;;
+metrics | bridge) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
 raft) shape=(--managers 3 --workers 0 --no-images) ;;
 exec | logs) shape=(--managers 1 --workers 1) ;;
@@ -185,12 +187,12 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, zero-loss, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, zero-loss, soak" ;;
 esac
 need_root
 prepare
 if [ -z "$dir" ]; then
-    case $name in start | fleet) take_package ;; esac
+    case $name in start | fleet | bridge) take_package ;; esac
     dir=$(mktemp -d /tmp/mub.XXXX)
     trap clean_up EXIT
     "$deploy/cluster.sh" up --dir "$dir" "${shape[@]}"

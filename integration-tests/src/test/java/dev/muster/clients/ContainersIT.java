@@ -184,4 +184,17 @@ class ContainersIT {
     void aPortForOneAddressIsOpenThereOnly() throws IOException {
         new Transcript(cluster, 1, "muster").play("addressed-ports");
     }
+
+    @Test
+    @Order(10)
+    void aHostHasNetworksOfItsOwn() throws IOException {
+        new Transcript(cluster, WORKER, "docker").play("bridge");
+        new Transcript(cluster, 1, "muster").play("namespaces");
+        type(
+                WORKER,
+                ". %s/functions.sh; muster network create --config-only -o parent=eth0 --subnet $(lan).0/24 --ip-range $(lan).201/32 wire"
+                        .formatted(Transcript.FILES));
+        new Transcript(cluster, 1, "muster").play("macvlan-services");
+        type(WORKER, "muster network rm wire");
+    }
 }

@@ -73,6 +73,17 @@ class NodeSettingsIT {
         soon("docker run --rm busybox timeout 5 wget -qO- http://web.outside.test/", cluster.address(WORKER));
     }
 
+    @Test
+    @Order(3)
+    void rootInAContainerIsNobodyOnTheHost() throws IOException {
+        cluster.type(WORKER, "docker run --rm -v kept:/kept busybox install -o 70 -g 71 /dev/null /kept/old")
+                .ok();
+        var file = Files.writeString(cluster.dir().resolve("mapped.json"), "{\"userns-remap\": \"default\"}");
+        cluster.restart(WORKER, "--allow-privileged --config-file " + file);
+        new Transcript(cluster, WORKER, "docker").play("mapped-users");
+        cluster.restart(WORKER, "");
+    }
+
     private void soon(String line, String expected) {
         Eventually.within(
                 Duration.ofSeconds(60),

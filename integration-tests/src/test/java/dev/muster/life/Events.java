@@ -69,6 +69,7 @@ final class Events {
         Service.OF_COMMANDS.forEach(this::create);
         deployStack();
         runAlone();
+        life.project.up();
         settle();
     }
 
@@ -312,6 +313,10 @@ final class Events {
         lastVersion++;
         Service.OF_STACK.forEach(service -> model.versions.put(service, lastVersion));
         deployStack();
+        if (model.off != Model.WORKER) {
+            life.project.down();
+            life.project.up();
+        }
     }
 
     private void deployStack() {

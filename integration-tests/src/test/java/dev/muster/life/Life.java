@@ -40,6 +40,7 @@ final class Life {
 
     final TestCluster cluster;
     final Model model = new Model();
+    final Project project = new Project(this);
     private final LongSupplier nanos;
     private final Consumer<String> progress;
     private final List<String> journal = new ArrayList<>();
@@ -164,6 +165,7 @@ final class Life {
         tasks.check();
         statements.checkTasks(reported, tasks);
         new NetworkPromises(cluster, model, census).check(outside);
+        project.check();
         statements.checkLists(reported);
         statements.checkNodeCalls();
         statements.checkHeadline();
@@ -194,6 +196,7 @@ final class Life {
     private void removeAll(List<HostContents> empty) {
         note("the end: remove everything");
         type(Model.WORKER, "muster rm -f alone").ok();
+        project.down();
         type("muster stack rm shop && muster service rm $(muster service ls -q)")
                 .ok();
         await(() -> assertThat(census().containers()).isEmpty());

@@ -129,7 +129,7 @@ public record BridgeLinks(NetworkNamespace host, NetlinkSocket socket, String pr
         socket.execute(options(endpoint, publishes));
     }
 
-    /** @throws KernelException unless the host has the link on which a macvlan network is */
+    /** Throws {@link KernelException} unless the host has the link on which a macvlan network is. */
     public void requireParent(BridgeNetwork network) {
         var _ = parent(network, list());
     }

@@ -104,7 +104,7 @@ public record BridgeAddresses(BridgeNetwork network, List<BridgeEndpoint> others
                 + network.name() + ": stop containers, or use a network with a larger subnet");
     }
 
-    /** @throws IllegalArgumentException if an address that the container asks for is not one of the network */
+    /** Throws {@link IllegalArgumentException} if an address that the container asks for is not one of the network. */
     public static void check(BridgeNetwork network, NetworkAttachmentConfig config) {
         var addresses = new BridgeAddresses(network, List.of());
         Stream.of(config.getIpv4Address(), config.getIpv6Address())

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 final class UserEndpoints {
     private UserEndpoints() {}
 
-    /** The endpoints that containers must not reach. Only IPv4 addresses count: containers reach hosts by IPv4 only. */
+    /** The endpoints that containers must not reach. Only IPv4 addresses count: over IPv6 their ports are closed everywhere. */
     static Set<InetSocketAddress> closed(Collection<Peer> managers) {
         return managers.stream()
                 .flatMap(manager -> manager.getClosedToContainersList().stream())

@@ -9,6 +9,7 @@ import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalone;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.log.OutputTap;
+import dev.muster.worker.runtime.RuntimeFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -94,7 +95,7 @@ record StandaloneClient(Containers containers, TaskContainer container, Standalo
                     return false;
                 }
             }
-        } catch (ContainerFailure e) {
+        } catch (ContainerFailure | RuntimeFailure e) {
             LOG.log(System.Logger.Level.DEBUG, "the container has ended before it got its input: {0}", e.getMessage());
         }
         return true;

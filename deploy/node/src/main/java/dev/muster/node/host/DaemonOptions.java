@@ -205,7 +205,7 @@ public final class DaemonOptions {
 
     @Option(
             names = "--no-ipv6-ports",
-            description = "Publish ports over IPv4 only, and leave this host's IPv6 settings alone.")
+            description = "Give containers and published ports IPv4 only, and leave this host's IPv6 settings alone.")
     public boolean noIpv6Ports;
 
     @Option(

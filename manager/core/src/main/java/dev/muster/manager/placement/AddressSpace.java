@@ -59,7 +59,6 @@ public final class AddressSpace {
         return reserved.contains(address);
     }
 
-    /** All addresses, reserved ones too. */
     /** The address with its prefix length, if a container may have it. It need not be in the range that is given out. */
     public Optional<String> withPrefix(long address) {
         return spans().stream()
@@ -69,6 +68,7 @@ public final class AddressSpace {
                 .map(subnet -> Subnet.text(address) + "/" + subnet.prefixBits());
     }
 
+    /** All addresses, reserved ones too. */
     public long size() {
         return spans.stream().mapToLong(Span::size).sum();
     }
