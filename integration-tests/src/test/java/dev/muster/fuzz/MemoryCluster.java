@@ -113,7 +113,7 @@ public final class MemoryCluster {
                 .setWorkerTokenSecret(JoinToken.newSecret(random))
                 .setManagerTokenSecret(JoinToken.newSecret(random));
         cluster.put(Cluster.newBuilder().setId("c1").setRootCa(trust).build(), node.build());
-        cluster.ask("POST /networks/create", "{\"Name\":\"mesh\",\"Attachable\":true}");
+        cluster.ask("POST /networks/create", "{\"Name\":\"mesh\",\"Driver\":\"overlay\",\"Attachable\":true}");
         cluster.ask("POST /secrets/create", "{\"Name\":\"word\",\"Data\":\"b25l\"}");
         cluster.ask("POST /configs/create", "{\"Name\":\"more\",\"Data\":\"b25l\"}");
         cluster.ask("POST /services/create", """

@@ -144,6 +144,6 @@ class StandaloneRealTest {
     }
 
     private Standalone create(StandaloneSpec.Builder spec) throws InterruptedException {
-        return worker.containers().own(worker.containers().create(spec.build()), "");
+        return worker.containers().own(worker.containers().create(spec.build()).getId(), "");
     }
 }

@@ -50,8 +50,10 @@ class FlagEffectsTest {
     /** The output of this command differs in each run; ClientCommandsTest tries its flags. */
     private static final String MAKES_KEYS = "client create";
 
-    /** These flags control how a command ends, which needs signals or a terminal: the cluster tests try them. */
-    private static final Set<String> ENDS = Set.of(
+    /** These flags write a file, or control how a command ends, which needs signals or a terminal: the cluster tests try them. */
+    private static final Set<String> ON_CLUSTERS = Set.of(
+            "container create --cidfile",
+            "container run --cidfile",
             "container stats --no-stream",
             "container attach --sig-proxy",
             "container run --sig-proxy",
@@ -197,7 +199,7 @@ class FlagEffectsTest {
         }
         for (Flag flag : command.flags().get().all()) {
             String use = path + " --" + flag.name();
-            if (!ENDS.contains(use)
+            if (!ON_CLUSTERS.contains(use)
                     && !tried.contains(use)
                     && !client.run(use + (flag.isBoolean() ? "" : "=1"))
                             .run()

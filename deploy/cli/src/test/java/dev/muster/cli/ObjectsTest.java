@@ -119,8 +119,8 @@ class ObjectsTest {
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
         --driver overlay --attachable --subnet=10.0.9.0/24 n => driver { name: "overlay" } attachable: true ipam { configs { subnet: "10.0.9.0/24" } }
         -d overlay --internal --label a=b -o k=v n => annotations { labels { key: "a" value: "b" } } driver { name: "overlay" options { key: "k" value: "v" } } internal: true
-        --subnet 10.1.0.0/16 --subnet 10.2.0.0/16 --gateway 10.2.0.1 --ip-range 10.1.5.0/24 --aux-address h=10.1.0.9 n => driver { name: "overlay" } ipam { configs { subnet: "10.1.0.0/16" range: "10.1.5.0/24" auxiliary { key: "h" value: "10.1.0.9" } } configs { subnet: "10.2.0.0/16" gateway: "10.2.0.1" } }
-        --ingress --scope swarm --ipv6 --ipam-driver x --ipam-opt a=b n => driver { name: "overlay" } ingress: true scope: "swarm" ipv6: true ipam { driver { name: "x" options { key: "a" value: "b" } } }
+        --subnet 10.1.0.0/16 --subnet 10.2.0.0/16 --gateway 10.2.0.1 --ip-range 10.1.5.0/24 --aux-address h=10.1.0.9 n => driver {} ipam { configs { subnet: "10.1.0.0/16" range: "10.1.5.0/24" auxiliary { key: "h" value: "10.1.0.9" } } configs { subnet: "10.2.0.0/16" gateway: "10.2.0.1" } }
+        --ingress --scope swarm --ipv6 --ipam-driver x --ipam-opt a=b n => driver {} ingress: true scope: "swarm" ipv6: true ipam { driver { name: "x" options { key: "a" value: "b" } } }
         """)
     void networkCreate(String flags, String spec) {
         daemon.on(ControlCalls.createNetwork(), message("network { id: \"nid\" }", CreateNetworkResponse.class));

@@ -44,6 +44,7 @@ import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryResponse;
 import dev.muster.api.ServiceLogsResponse;
 import dev.muster.api.SetRegistryLoginResponse;
+import dev.muster.api.StandaloneSpec;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.UpdateConfigResponse;
 import dev.muster.api.UpdateNodeResponse;
@@ -55,6 +56,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A daemon's answers for a cluster of one node, with one richly filled object of each kind. */
 final class SampleCluster {
@@ -230,6 +232,8 @@ final class SampleCluster {
     }
 
     private static void others(FakeDaemon daemon) {
+        // The image "missing" is there at every second request.
+        var pulled = new AtomicBoolean();
         String secret = "id: \"i\" spec { annotations { name: \"s\" labels { key: \"old\" value: \"1\" } } }";
         String services = "services { key: \"sidaaaaaaaaaaaaaaaaaaaaaa\" value: \"web\" }";
         String network = "id: \"front-idaaaaaaaaaaaaaaaa\" spec { annotations { name: \"front\" } }";
@@ -264,9 +268,20 @@ final class SampleCluster {
                 .json(
                         "/containers/c/json",
                         "{\"Id\":\"c\",\"State\":{\"Running\":true},\"Config\":{\"OpenStdin\":true}}")
-                .on(
+                .raw(
                         NodeCalls.createContainer(),
-                        CreateContainerResponse.newBuilder().setId("c").build())
+                        request -> request.read(StandaloneSpec.parser())
+                                                .getContainer()
+                                                .getImage()
+                                                .equals("missing")
+                                        && !pulled.getAndSet(!pulled.get())
+                                ? FakeDaemon.refusal(404, "not_found", "No such image")
+                                : FakeDaemon.ok(
+                                        "application/proto",
+                                        CreateContainerResponse.newBuilder()
+                                                .setId("c")
+                                                .build()
+                                                .toByteArray()))
                 .json("/containers/c", "")
                 .json("/containers/c/start", "")
                 .json("/containers/c/update", "{}")

@@ -66,7 +66,7 @@ public final class NamespacePins {
         return create(name, "", body);
     }
 
-    /** @param owner the path of the user namespace that owns it; empty: the host's */
+    /** The same for a namespace whose owner is the user namespace at this path; empty: the host's. */
     public <T> T create(String name, String owner, Body<T> body) {
         var pin = path(name);
         return NetworkNamespace.onFreshThread(name, (Supplier<T>) () -> {

@@ -26,7 +26,7 @@ sealed interface SandboxPlan {
     /** Only a loopback interface. */
     record None() implements SandboxPlan {}
 
-    /** @param without host ports that it does not get yet */
+    /** The plan, without the given host ports. */
     static SandboxPlan of(Isolation isolation, ContainerSpec effective, String hostname, List<PortConfig> without) {
         var assigned = isolation.assigned();
         var local = isolation.node().networks().local().of(assigned).toBuilder();

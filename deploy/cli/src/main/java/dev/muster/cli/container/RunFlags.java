@@ -82,12 +82,7 @@ final class RunFlags {
                         "Mounts in the long form: type=volume,source=data,target=/data",
                         MountOption::parse)
                 .list("tmpfs", "Directories in memory: TARGET[:OPTIONS]")
-                .checked(
-                        "volume-driver",
-                        "string",
-                        "local",
-                        "The driver of its new volumes: only local",
-                        RunFlags::checkDriver)
+                .text("volume-driver", "The driver of its new volumes: only local")
                 .list("volumes-from", "Also mount the volumes of these containers: NAME[:ro]")
                 .bool("read-only", "Forbid changes to the image's files")
                 .bytes("shm-size", "Size of /dev/shm")
@@ -116,12 +111,6 @@ final class RunFlags {
                 .integer("pids-limit", "", "Maximum number of processes; -1: no limit")
                 .count("blkio-weight", "", "Relative weight of the container's disk I/O, from 10 to 1000")
                 .checked("restart", "string", "", "no, always, unless-stopped or on-failure[:TIMES]", RunSpec::restart);
-    }
-
-    private static void checkDriver(String name) {
-        if (!name.equals("local")) {
-            throw new SyntaxFailure("there is only the driver local");
-        }
     }
 
     private static void checkPull(String word) {

@@ -61,6 +61,7 @@ record RunSpec(Arguments flags, Console console) {
                 .setAttachStdout(attached)
                 .setAttachStderr(attached)
                 .addAllBinds(each("volume", this::absolute))
+                .setVolumeDriver(flags.text("volume-driver"))
                 .addAllVolumesFrom(flags.list("volumes-from"))
                 .addAllSecurityOpt(each("security-opt", this::withProfile))
                 .setShmSize(given("shm-size", flags::bytes));

@@ -201,8 +201,8 @@ class ClusterRoutesTest {
 
     @Test
     void networksMayStandBesideTheTaskAsBeforeApi144() {
-        String mesh = id(ask("POST", "/networks/create", "{\"Name\":\"mesh\"}"));
-        String other = id(ask("POST", "/networks/create", "{\"Name\":\"other\"}"));
+        String mesh = id(ask("POST", "/networks/create", "{\"Name\":\"mesh\",\"Driver\":\"overlay\"}"));
+        String other = id(ask("POST", "/networks/create", "{\"Name\":\"other\",\"Driver\":\"overlay\"}"));
 
         String beside = WEB.replaceFirst("\\{", "{\"Networks\":[{\"Target\":\"mesh\"}],");
         ask("POST", "/services/create", beside);
@@ -294,8 +294,11 @@ class ClusterRoutesTest {
 
     @Test
     void onlyUnusedNetworksThatTheFiltersNameArePruned() {
-        ask("POST", "/networks/create", "{\"Name\":\"kept\",\"Labels\":{\"keep\":\"yes\",\"of\":\"a\"}}");
-        ask("POST", "/networks/create", "{\"Name\":\"going\",\"Labels\":{\"of\":\"a\"}}");
+        ask(
+                "POST",
+                "/networks/create",
+                "{\"Name\":\"kept\",\"Driver\":\"overlay\",\"Labels\":{\"keep\":\"yes\",\"of\":\"a\"}}");
+        ask("POST", "/networks/create", "{\"Name\":\"going\",\"Driver\":\"overlay\",\"Labels\":{\"of\":\"a\"}}");
 
         assertThat(prune("{\"until\":[\"1h\"]}")).isEqualTo("200 {\"NetworksDeleted\":null}");
         assertThat(prune("{\"until\":[\"soon\"]}")).startsWith("400 invalid filter 'until': ");
@@ -311,7 +314,7 @@ class ClusterRoutesTest {
 
     @Test
     void aNodeThatIsNoManagerShowsTheNetworksOfItsTasksAndMakesNone() {
-        String id = id(ask("POST", "/networks/create", "{\"Name\":\"mesh\"}"));
+        String id = id(ask("POST", "/networks/create", "{\"Name\":\"mesh\",\"Driver\":\"overlay\"}"));
         networksHere = List.of(log.states().current().network(id).orElseThrow());
         manager = false;
 
@@ -320,7 +323,8 @@ class ClusterRoutesTest {
                 .isEqualTo("200 []");
         assertThat(ask("GET", "/networks/mesh", "")).startsWith("200 {\"Name\":\"mesh\"");
         assertThat(ask("GET", "/networks/other", "")).isEqualTo("404 network other not found");
-        assertThat(ask("POST", "/networks/create", "{\"Name\":\"more\"}")).isEqualTo("403 no manager");
+        assertThat(ask("POST", "/networks/create", "{\"Name\":\"more\",\"Driver\":\"overlay\"}"))
+                .isEqualTo("403 no manager");
         assertThat(ask("GET", "/services", "")).isEqualTo("503 no manager");
         assertThat(ask("GET", "/networks/" + id.substring(0, 12), "")).contains("\"Containers\":{\"in\":\"" + id);
         assertThat(ask("POST", "/networks/prune", "")).isEqualTo("200 {\"NetworksDeleted\":null}");
@@ -331,14 +335,19 @@ class ClusterRoutesTest {
 
     @Test
     void aNetworkIsFoundInItsScopeAndHasThisNodesContainers() {
-        String id = id(ask("POST", "/networks/create", "{\"Name\":\"mesh\"}"));
+        String id = id(ask("POST", "/networks/create", "{\"Name\":\"mesh\",\"Driver\":\"overlay\"}"));
 
         assertThat(ask("GET", "/networks/mesh?scope=swarm", "")).contains("\"Containers\":{\"in\":\"" + id);
         assertThat(ask("GET", "/networks/mesh?scope=local", "")).isEqualTo("404 network mesh not found");
         assertThat(ask("GET", "/networks/bridge?scope=local", "")).startsWith("200 ");
         assertThat(ask("GET", "/networks/host?scope=swarm", "")).startsWith("200 ");
-        assertThat(ask("POST", "/networks/create", "{\"Name\":\"x\",\"Driver\":\"bridge\"}"))
+        assertThat(ask("POST", "/networks/create", "{\"Name\":\"x\",\"Driver\":\"ipvlan\"}"))
                 .startsWith("501 network driver");
+        ask(
+                "POST",
+                "/networks/create",
+                "{\"Name\":\"s_a\",\"Driver\":\"bridge\",\"Labels\":{\"com.docker.stack.namespace\":\"s\"}}");
+        assertThat(ask("GET", "/networks/s_a", "")).contains("\"Driver\":\"overlay\"");
     }
 
     @Test

@@ -29,9 +29,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FormsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What is never shown. */
+    /** What is never shown, and what services do not have. */
     private static final Set<String> HIDDEN = Set.of(
-            "muster.v1.ContainerSpec.pull", "muster.v1.SecretSpec.data", "muster.v1.ClusterSpec.signing_ca_key_pem");
+            "muster.v1.NetworkAttachmentConfig.ipv4_address",
+            "muster.v1.NetworkAttachmentConfig.ipv6_address",
+            "muster.v1.NetworkAttachmentConfig.mac_address",
+            "muster.v1.NetworkAttachmentConfig.links",
+            "muster.v1.NetworkAttachmentConfig.link_local_addresses",
+            "muster.v1.NetworkAttachmentConfig.gateway_priority",
+            "muster.v1.ContainerSpec.pull",
+            "muster.v1.SecretSpec.data",
+            "muster.v1.ClusterSpec.signing_ca_key_pem");
 
     /** What is shown with its default where nothing is said. */
     private static final Set<String> SHOWN = Set.of(

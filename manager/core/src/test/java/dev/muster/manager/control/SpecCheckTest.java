@@ -10,6 +10,7 @@ import dev.muster.api.BindOptions;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.HealthConfig;
 import dev.muster.api.Mount;
+import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.Placement;
 import dev.muster.api.PortConfig;
@@ -295,7 +296,9 @@ class SpecCheckTest {
                 Arguments.of(
                         "ipam configuration: subnet 10.0.9.0/24 does not contain gateway 10.0.8.1",
                         network("10.0.9.0/24", "", "10.0.8.1")),
-                Arguments.of("network driver option \"com.example\": not supported yet", option("com.example")),
+                Arguments.of(
+                        "network driver option " + NetworkFeatures.VNI + ": \"\" is not a number from 1 to 16777215",
+                        option(NetworkFeatures.VNI)),
                 Arguments.of(
                         "network driver option com.docker.network.driver.mtu: \"\" is not a number from 68 to 65535",
                         option("com.docker.network.driver.mtu")));

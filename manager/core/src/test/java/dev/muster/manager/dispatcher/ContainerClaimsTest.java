@@ -19,6 +19,7 @@ import dev.muster.manager.state.Touched;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class ContainerClaimsTest {
@@ -79,6 +80,19 @@ class ContainerClaimsTest {
 
         assertThat(ask()).isEmpty();
         assertThat(state().networkUse("open-id").size()).isZero();
+    }
+
+    @Test
+    void aFixedAddressIsGivenOnceAndPassesToTheNextRun() {
+        Function<String, ContainerAttachment> fixed = name ->
+                wish(name, "open").toBuilder().setFixedAddress("10.0.1.3").build();
+        ask();
+        assertThat(ask(fixed.apply("a"), wish("b", "open"))).containsExactly("a 10.0.1.3/24", "b 10.0.1.4/24");
+        assertThat(ContainerClaims.answers(state(), "n1", List.of(fixed.apply("a"), fixed.apply("c")))
+                        .getAnswersList())
+                .extracting(answer -> answer.getRefusal())
+                .containsExactly("", "Address already in use: 10.0.1.3 in network open");
+        assertThat(ask(fixed.apply("c"))).containsExactly("c 10.0.1.3/24");
     }
 
     @Test
