@@ -76,7 +76,7 @@ class NodeSettingsIT {
     @Test
     @Order(3)
     void rootInAContainerIsNobodyOnTheHost() throws IOException {
-        cluster.type(WORKER, "docker run --rm -v kept:/kept busybox install -o 70 -g 71 /dev/null /kept/old")
+        cluster.type(WORKER, "docker run --rm -v kept:/kept busybox sh -c 'touch /kept/old; chown 70:71 /kept/old'")
                 .ok();
         var file = Files.writeString(cluster.dir().resolve("mapped.json"), "{\"userns-remap\": \"default\"}");
         cluster.restart(WORKER, "--allow-privileged --config-file " + file);

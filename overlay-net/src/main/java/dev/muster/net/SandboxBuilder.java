@@ -206,7 +206,11 @@ final class SandboxBuilder {
 
     /** Moves a sandbox to other networks. The links that it keeps are not touched. If a step fails, nothing is added. */
     SandboxRecord relink(SandboxRecord before, SandboxSpec wanted) {
-        var spec = assign(wanted, before.spec().bridges());
+        // The namespace, and a link to the egress bridge that stays, remain as they were made.
+        var made = before.spec().local();
+        var local = wanted.local().toBuilder().setUserNamespace(made.getUserNamespace());
+        before.egress().ifPresent(_ -> local.setEgressMac(made.getEgressMac()));
+        var spec = assign(wanted.with(local.build()), before.spec().bridges());
         var after = before.relinked(spec, egress(spec, before.egress()));
         Predicate<String> comes = link -> !before.links().contains(link);
         disconnect(before, link -> !after.links().contains(link));

@@ -16,12 +16,12 @@ record SandboxRoutes(HostSide host) {
 
     /**
      * Whether a container needs a link to the egress bridge: for the outside or for its ports, where no bridge network
-     * serves that purpose. One that is in internal bridge networks only gets no link for its ports, as in Docker.
+     * serves that purpose. As in Docker, ports alone give no such link to a stand-alone container without networks,
+     * or to a container that has only internal bridges and macvlan networks.
      */
     static boolean needsEgress(SandboxSpec spec, List<NetworkTables> overlays) {
         var gateway = spec.bestGateway();
-        boolean sealed =
-                gateway.isEmpty() && overlays.isEmpty() && !spec.bridges().isEmpty();
+        boolean sealed = overlays.isEmpty() && spec.local().getNamesCount() > 0;
         boolean routed = gateway.filter(best -> !best.network().isMacvlan()).isPresent();
         return spec.egress()
                 || (!spec.hostPorts().isEmpty() && !sealed && !routed)

@@ -149,6 +149,20 @@ final class BridgeKernelTest {
     }
 
     @Test
+    void aFirewallThatDropsIsNamedAndOpened() {
+        Lab.shell(host, "iptables -P FORWARD DROP");
+        overlay().check();
+        assertThat(overlay().closedFirewalls()).singleElement().asString().contains("mu-br\\*");
+        cluster.permit(OverlayConfig.Permission.OPEN_FIREWALL, true);
+        overlay().define(List.of(APP));
+        everythingWorks();
+        var rules = Lab.shell(host, "nft -a list chain ip filter FORWARD");
+        Lab.shell(host, "nft add table ip other");
+        overlay().check();
+        assertThat(Lab.shell(host, "nft -a list chain ip filter FORWARD")).isEqualTo(rules);
+    }
+
+    @Test
     void containersReachNeitherClosedEndpointsNorTheHostsLoopback() {
         cluster.traffic.serveTcp(host, 81, "host");
         assertThat(Traffic.ask(client, HOST, 81)).startsWith("host");

@@ -45,7 +45,7 @@ public enum NetworkDriver {
         if (!spec.getScope().isEmpty()) {
             return spec.getScope();
         }
-        return BRIDGE.drives(spec) || MACVLAN.drives(spec) || spec.getConfigOnly() ? LOCAL : SWARM;
+        return OVERLAY.drives(spec) && !spec.getConfigOnly() ? SWARM : LOCAL;
     }
 
     public static boolean isLocal(NetworkSpec spec) {

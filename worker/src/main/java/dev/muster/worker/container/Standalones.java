@@ -10,6 +10,7 @@ import dev.muster.api.StandaloneContainer;
 import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.api.Timestamps;
+import dev.muster.api.container.ContainerLink;
 import dev.muster.api.container.ContainerRules;
 import dev.muster.api.container.NameRules;
 import dev.muster.api.container.SharedNamespaces;
@@ -89,6 +90,11 @@ public final class Standalones implements AutoCloseable {
         var named = withDefaults(asked, image);
         StandaloneRules.check(named);
         var spec = withIds(named, name -> others.apply(name).id());
+        // In other networks a link is only a name, for a container that may come later.
+        spec.getNetworksList().stream()
+                .filter(config -> PredefinedNetwork.of(config.getTarget()).isPresent())
+                .flatMap(config -> config.getLinksList().stream())
+                .forEach(link -> others.apply(ContainerLink.parse(link).container()));
         var key = TaskNames.STANDALONE + Ids.create(random);
         var container = ShortForms.expand(spec, name -> others.apply(name).mounts()).toBuilder();
         container.setHostname(hostname(spec, key, others));

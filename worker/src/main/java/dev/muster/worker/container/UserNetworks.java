@@ -87,8 +87,8 @@ public final class UserNetworks {
                         .define(Stream.concat(before.stream(), Stream.of(network.build()))
                                 .toList());
             } catch (RuntimeException e) {
-                parts.node().networks().define(before);
                 records.delete(network.build());
+                parts.node().networks().define(before);
                 throw e;
             }
         });

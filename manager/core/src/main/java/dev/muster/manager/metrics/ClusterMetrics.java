@@ -2,10 +2,10 @@ package dev.muster.manager.metrics;
 
 import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.Node;
 import dev.muster.api.NodeProblems;
 import dev.muster.api.NodeState;
-import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.manager.placement.AddressSpace;
@@ -29,7 +29,7 @@ public final class ClusterMetrics {
         addTasks(state, to);
         var networks = OwnLabels.of(state.networks().values(), Network::getId, Network::getMeta);
         state.networks().values().stream()
-                .filter(network -> !network.getPendingDelete() && !PredefinedNetwork.is(network))
+                .filter(network -> !network.getPendingDelete() && NetworkDriver.OVERLAY.drives(network.getSpec()))
                 .forEach(network -> addNetwork(state, network, networks, to));
         to.gauge("muster_metrics_dropped_series", "Services and networks that have no series of their own")
                 .add(Math.max(0, state.services().size() - OwnLabels.MAX) + networks.dropped());

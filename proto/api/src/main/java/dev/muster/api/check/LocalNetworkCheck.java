@@ -1,15 +1,18 @@
 package dev.muster.api.check;
 
 import dev.muster.api.DualStack;
+import dev.muster.api.IpamConfig;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkFeatures;
 import dev.muster.api.NetworkSpec;
+import dev.muster.api.Subnet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks the spec of a network of one host: a bridge, a macvlan network, or the configuration of one. Pure. */
 public final class LocalNetworkCheck {
@@ -20,6 +23,10 @@ public final class LocalNetworkCheck {
 
     /** Room for the gateway and one container. */
     private static final int MAX_PREFIX = 30;
+
+    private static final List<Subnet> SPECIAL = Stream.of("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/4")
+            .flatMap(text -> Subnet.parse(text).stream())
+            .toList();
 
     private static final Set<String> BRIDGE_OPTIONS = Set.of(
             NetworkFeatures.MTU,
@@ -75,6 +82,7 @@ public final class LocalNetworkCheck {
         }
         NetworkSpecCheck.mtu(spec);
         NetworkSpecCheck.ipam(spec.getIpam(), MAX_PREFIX);
+        spec.getIpam().getConfigsList().forEach(LocalNetworkCheck::usable);
         Ipv6SpecCheck.checkLocal(spec);
         new TreeMap<>(spec.getDriver().getOptionsMap()).forEach((option, value) -> option(spec, option, value));
         if (macvlan && !spec.getConfigOnly()) {
@@ -85,6 +93,21 @@ public final class LocalNetworkCheck {
                 throw SpecFailure.invalid("a macvlan network needs the subnet of its parent: --subnet 192.168.1.0/24");
             }
         }
+    }
+
+    private static void usable(IpamConfig config) {
+        Subnet.parse(config.getSubnet()).ifPresent(subnet -> {
+            if (SPECIAL.stream().anyMatch(subnet::overlaps)) {
+                throw SpecFailure.invalid(
+                        "ipam configuration: subnet " + subnet + " is reserved for loopback, multicast or the like");
+            }
+            if (Subnet.address(config.getGateway())
+                    .filter(gateway -> gateway == subnet.first() || gateway == subnet.last())
+                    .isPresent()) {
+                throw SpecFailure.invalid(
+                        "ipam configuration: the first and the last address of " + subnet + " cannot be its gateway");
+            }
+        });
     }
 
     private static void option(NetworkSpec spec, String option, String value) {

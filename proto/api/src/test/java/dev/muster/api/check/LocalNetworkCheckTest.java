@@ -33,6 +33,8 @@ final class LocalNetworkCheckTest {
         driver {options {key: 'com.docker.network.bridge.gateway_mode_ipv4' value: 'routed'}} | not supported
         config_from: 'wire' ipv6: true | leave them out
         ipam {configs {subnet: '10.0.0.0/31'}} | from /8 to /30
+        ipam {configs {subnet: '127.0.0.0/24'}} | is reserved
+        ipam {configs {subnet: '10.0.0.0/24' gateway: '10.0.0.255'}} | cannot be its gateway
         ipam {configs {subnet: 'fd00::/64'}} | needs --ipv6
         ipv6: true ipam {configs {subnet: 'fd00::/64' gateway: 'fd01::1'}} | does not contain fd01::1
         """)

@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
+import dev.muster.api.NetworkDriver;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.PublishMode;
 import dev.muster.manager.placement.AddressSpace;
@@ -102,6 +103,7 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
         return network.getSpec().getIngress()
                 ? "published ports"
                 : Stream.of(
+                                NetworkDriver.MACVLAN.drives(network.getSpec()) ? "macvlan" : "",
                                 network.getSpec().getInternal() ? "internal" : "",
                                 network.getSpec().getAttachable() ? "attachable" : "")
                         .filter(word -> !word.isEmpty())
