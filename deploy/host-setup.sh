@@ -1,9 +1,10 @@
 #!/bin/bash
 # Installs what is missing to build Muster and to run its demo images and test clusters: a JDK, and the distribution's packages.
-#   host-setup.sh             what quickstart.sh needs
-#   host-setup.sh --package   only what dist/build.sh needs
-#   host-setup.sh --tests     also what test.sh needs
-#   host-setup.sh --vm        also what vm-test.sh needs
+#   host-setup.sh               what quickstart.sh needs
+#   host-setup.sh --package     only what dist/build.sh needs
+#   host-setup.sh --tests       also what test.sh needs
+#   host-setup.sh --all-tests   also what test.sh --all needs
+#   host-setup.sh --vm          also what vm-test.sh needs
 # Starts and enables no service: the units that come with the packages (containerd, nginx, ...) are not needed.
 set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
@@ -32,6 +33,11 @@ wanted_by_tests=(docker.io:docker patchelf:patchelf busybox-static:busybox appar
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip binutils-x86-64-linux-gnu:x86_64-linux-gnu-strip)
 wanted_by_vm=(binutils:strip qemu-system-x86:qemu-system-x86_64 mmdebstrap:mmdebstrap e2fsprogs:mke2fs openssh-client:ssh
     binutils-aarch64-linux-gnu:aarch64-linux-gnu-strip qemu-system-arm:qemu-system-aarch64 qemu-user-static:qemu-aarch64-static arch-test:arch-test)
+# Programs that Debian lacks, or has in an old version only. CondaPackage in the tests knows their folder too.
+conda_folder=/opt/muster-tests
+conda_for_tests=(docker-compose=5.5.1)
+conda_for_long_tests=(traefik=3.7.1 opentofu=1.11.5 terraform-provider-docker=4.2.0)
+micromamba=${MAMBA_EXE:-micromamba}
 
 # shellcheck disable=SC2154 # set in lib/jdk.sh
 jdk_package=openjdk-$least_jdk-jdk-headless
@@ -86,18 +92,39 @@ distribution_has_jdk() {
     command -v apt-get >/dev/null && update_package_lists && apt-get install --simulate "$jdk_package" >/dev/null 2>&1
 }
 
+# conda_create PREFIX NAME=VERSION
+conda_create() {
+    local answer
+    say "installing conda-forge's $2 in $1"
+    answer=$("$micromamba" create --quiet --yes --prefix "$1" --override-channels --channel conda-forge "$2" 2>&1) ||
+        die "micromamba could not install $2: $(tail -5 <<<"$answer")"
+}
+
+# install_conda_packages NAME=VERSION…: each in a folder of its own.
+install_conda_packages() {
+    local package prefix
+    for package in "$@"; do
+        prefix=$conda_folder/${package%=*}
+        if compgen -G "$prefix/conda-meta/${package/=/-}-*.json" >/dev/null; then continue; fi
+        if command -v "$micromamba" >/dev/null; then
+            rm -rf "$prefix"
+            conda_create "$prefix" "$package"
+        else
+            say "there is no micromamba to install conda-forge's $package: the tests that need it are skipped"
+        fi
+    done
+}
+
 # The scripts look for a JDK under /usr/lib/jvm, so a link there leads to this one.
 install_conda_jdk() {
-    local micromamba=${MAMBA_EXE:-micromamba} prefix=/opt/muster-jdk answer
+    local prefix=/opt/muster-jdk
     command -v "$micromamba" >/dev/null || die "needs a JDK $least_jdk or newer, and this distribution has none. Install Temurin's:
 
     mkdir -p /usr/lib/jvm
     curl -fL https://api.adoptium.net/v3/binary/latest/$least_jdk/ga/linux/$(uname -m | sed s/x86_64/x64/)/jdk/hotspot/normal/eclipse | tar -xzC /usr/lib/jvm
 
 or set JAVA_HOME to one that you have (it is '${JAVA_HOME:-}'). Then run this again."
-    say "installing conda-forge's JDK $least_jdk in $prefix"
-    answer=$("$micromamba" create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "openjdk=$least_jdk" 2>&1) ||
-        die "micromamba could not install openjdk=$least_jdk: $(tail -5 <<<"$answer")"
+    conda_create "$prefix" "openjdk=$least_jdk"
     mkdir -p /usr/lib/jvm
     ln -sfn "$prefix/lib/jvm" "/usr/lib/jvm/conda-forge-$least_jdk"
 }
@@ -139,9 +166,9 @@ load_modules() {
 case "${1:-}" in
 "") ;;
 --package) wanted=("${wanted_by_package[@]}") ;;
---tests) wanted+=("${wanted_by_tests[@]}") ;;
+--tests | --all-tests) wanted+=("${wanted_by_tests[@]}") ;;
 --vm) wanted+=("${wanted_by_vm[@]}") ;;
-*) die "unknown argument '$1'; usage: host-setup.sh [--package | --tests | --vm]" ;;
+*) die "unknown argument '$1'; usage: host-setup.sh [--package | --tests | --all-tests | --vm]" ;;
 esac
 need_root
 mkdir -p "${lock%/*}"
@@ -151,7 +178,11 @@ mapfile -t missing < <(missing_packages "${wanted[@]}")
 if ! usable_jdk >/dev/null && distribution_has_jdk; then missing+=("$jdk_package"); fi
 if [ "${#missing[@]}" -gt 0 ]; then install_packages "${missing[@]}"; fi
 if ! usable_jdk >/dev/null; then install_conda_jdk; fi
-if [ "${1:-}" = --tests ]; then install_node_packages; fi
+if [[ ${1:-} == --*tests ]]; then
+    install_node_packages
+    install_conda_packages "${conda_for_tests[@]}"
+fi
+if [ "${1:-}" = --all-tests ]; then install_conda_packages "${conda_for_long_tests[@]}"; fi
 load_modules
 find_jdk
 say "host is ready: JDK $(jdk_version "$JAVA_HOME") in $JAVA_HOME"

@@ -114,7 +114,7 @@ units="test_manager test_worker test_overlay ${all:+test_other_runtimes} test_ot
 on_clusters="cluster_managers cluster_clients cluster_tutorial cluster_guide cluster_dashboard cluster_others cluster_faults cluster_trust test_package"
 
 need_root
-"$deploy/host-setup.sh" --tests
+"$deploy/host-setup.sh" "--${all:+all-}tests"
 find_jdk
 start_tally
 side_by_side build_and_verify "$linters ${with_clusters:+build_images test_hosts}"

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Implements {@link OnCluster}: gives a class its cluster, stops the cluster or passes it on after the last step, and
@@ -88,6 +89,9 @@ final class ClusterSteps implements ParameterResolver, ExecutionCondition, TestE
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        if (failure instanceof TestAbortedException) {
+            throw failure;
+        }
         var store = store(context);
         store.put(FAILED, context.getRequiredTestMethod().getName());
         var lease = store.get(Lease.class, Lease.class);

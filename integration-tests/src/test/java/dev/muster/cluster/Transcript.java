@@ -24,7 +24,11 @@ public record Transcript(TestCluster cluster, int host, String client) {
 
     /** Types all commands of a file, in a new directory. */
     public void play(String name) throws IOException {
-        var directory = Files.createTempDirectory(cluster.dir(), name);
+        play(name, Files.createTempDirectory(cluster.dir(), name));
+    }
+
+    /** The same, in a directory that has what the commands need. */
+    public void play(String name, Path directory) throws IOException {
         var steps = Files.readString(FILES.resolve(name + ".txt"))
                 .replaceAll("(?m)^(#.*)?\\n", "")
                 .split("\\n(?=[$~] )", -1);
