@@ -21,8 +21,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * The guide's three hosts, in a swarm and with the guide's labels, and the commands that its readers type there. Node 1
- * is the manager. The guide's test classes share one such cluster, which is removed after the last class. Each class
- * leaves the cluster as it found it.
+ * is the manager. The guide's test classes share one such cluster, which is removed after the last class. Each other
+ * class leaves the cluster as it found it.
  */
 final class Guide implements AutoCloseable {
     static final Duration CONVERGED = Duration.ofMinutes(2);
