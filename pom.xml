@@ -56,6 +56,7 @@
         <ratis.version>3.3.0</ratis.version>
         <re2j.version>1.8</re2j.version>
         <slf4j.version>2.0.18</slf4j.version>
+        <testcontainers.version>2.0.5</testcontainers.version>
 
         <!-- Build tools. The gRPC generator is older than the runtime: its code runs on every later runtime. -->
         <errorprone.version>2.52.0</errorprone.version>
@@ -283,6 +284,11 @@
                 <groupId>com.github.docker-java</groupId>
                 <artifactId>docker-java-transport-zerodep</artifactId>
                 <version>${docker-java.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.testcontainers</groupId>
+                <artifactId>testcontainers</artifactId>
+                <version>${testcontainers.version}</version>
             </dependency>
             <!-- Users search logs on all nodes with patterns of their own: this engine takes linear time for every pattern, the JDK's does not. -->
             <dependency>

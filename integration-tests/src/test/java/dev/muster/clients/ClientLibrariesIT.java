@@ -8,7 +8,7 @@ import dev.muster.cluster.TestCluster;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Docker's clients for Python and Node.js run their scenarios (in {@code src/test}) on the first manager. */
+/** Docker's clients for Python and Node.js, and Testcontainers for Java, run their scenarios on the first manager. */
 @OnCluster(managers = 3, workers = 1, handsOn = true)
 @Order(60)
 class ClientLibrariesIT {
@@ -45,5 +45,21 @@ class ClientLibrariesIT {
 
         assertThat(run.exit()).as(run + "").isZero();
         assertThat(run.out()).contains("tests 7", "pass 7");
+    }
+
+    @Test
+    @Order(3)
+    void testcontainers() {
+        Run run = run(
+                "env",
+                "TESTCONTAINERS_RYUK_DISABLED=true",
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + cluster.dir(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                TestcontainersMain.class.getName());
+
+        assertThat(run.lines()).containsExactly("by its port: copied", "by its alias: copied", "left: 0 0");
     }
 }
