@@ -1,6 +1,8 @@
 package dev.muster.worker;
 
 import dev.muster.api.NodeDescription;
+import dev.muster.api.PortConfig;
+import dev.muster.api.PortProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The ports on which this host's processes listen. A service that published such a port would take over its traffic.
@@ -37,8 +40,12 @@ final class HostPorts {
         this.directory = directory;
     }
 
-    /** Adds the current ports to the description. A UDP port counts only if two scans in a row find it. */
-    synchronized NodeDescription addTo(NodeDescription description) {
+    /**
+     * Adds the current ports to the description. A UDP port counts only if two scans in a row find it.
+     *
+     * @param published those of stand-alone containers, which have no socket on the host
+     */
+    synchronized NodeDescription addTo(NodeDescription description, List<PortConfig> published) {
         // TCP tables list listeners before the many connections. Most UDP sockets have no peer.
         var tcp = read(List.of("tcp", "tcp6"), TCP_LISTENS, true);
         var udp = read(List.of("udp", "udp6"), UDP_OPEN, false);
@@ -46,10 +53,17 @@ final class HostPorts {
         udpBefore = Set.copyOf(udp);
         return description.toBuilder()
                 .clearTcpPorts()
-                .addAllTcpPorts(tcp)
+                .addAllTcpPorts(with(tcp, published, PortProtocol.PROTOCOL_TCP))
                 .clearUdpPorts()
-                .addAllUdpPorts(remaining)
+                .addAllUdpPorts(with(remaining, published, PortProtocol.PROTOCOL_UDP))
                 .build();
+    }
+
+    private static List<Integer> with(Collection<Integer> open, List<PortConfig> published, PortProtocol protocol) {
+        var more = published.stream()
+                .filter(port -> port.getProtocol() == protocol && port.getPublishedPort() < FIRST_EPHEMERAL)
+                .map(PortConfig::getPublishedPort);
+        return Stream.concat(open.stream(), more).distinct().limit(MAX).sorted().toList();
     }
 
     /** @param toFirstPeer whether to stop reading at the first connected socket */

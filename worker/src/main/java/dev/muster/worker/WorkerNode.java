@@ -108,6 +108,7 @@ public final class WorkerNode implements AutoCloseable {
                 parts.forStandalones(config, () -> agent), name -> userImages().handle(name), sources.secureRandom());
         this.userNetworks = new UserNetworks(
                 standalones,
+                () -> agent.controllers().tasks(),
                 config.dataDir().resolve("networks"),
                 config.defaults().addressPools(),
                 sources.secureRandom());
@@ -259,11 +260,15 @@ public final class WorkerNode implements AutoCloseable {
     public NodeDescription description() {
         var described = tls.map(current -> NodeDescriptions.with(host, current.identity()))
                 .orElse(host);
-        return hostPorts.addTo(described.toBuilder()
-                .mergeFrom(dashboard)
-                .setNetwork(services.networks().describe())
-                .addAllVolumes(services.volumes().kept())
-                .build());
+        return hostPorts.addTo(
+                described.toBuilder()
+                        .mergeFrom(dashboard)
+                        .setNetwork(services.networks().describe())
+                        .addAllVolumes(services.volumes().kept())
+                        .build(),
+                standalones.all().stream()
+                        .flatMap(one -> one.now().getStatus().getHostPortsList().stream())
+                        .toList());
     }
 
     public TaskNetworks networks() {

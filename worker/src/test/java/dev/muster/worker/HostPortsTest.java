@@ -3,6 +3,8 @@ package dev.muster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.NodeDescription;
+import dev.muster.api.PortConfig;
+import dev.muster.api.PortProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ class HostPortsTest {
     private Path net;
 
     @Test
-    void onlyThoseWhereAProcessListensCount() throws IOException {
+    void onlyThoseWhereAProcessListensOrAContainerIsPublishedCount() throws IOException {
         Files.writeString(
                 net.resolve("tcp"),
                 HEAD
@@ -35,11 +37,15 @@ class HostPortsTest {
                         + "  10: 00000000:0035 00000000:0000 07 00000000:00000000\n"
                         + "  11: 0100007F:0044 08080808:0035 01 00000000:00000000\n");
         var ports = new HostPorts(net);
-        var _ = ports.addTo(NodeDescription.getDefaultInstance());
+        var _ = ports.addTo(NodeDescription.getDefaultInstance(), List.of());
 
-        var description = ports.addTo(NodeDescription.getDefaultInstance());
+        var published = PortConfig.newBuilder()
+                .setProtocol(PortProtocol.PROTOCOL_TCP)
+                .setPublishedPort(443)
+                .build();
+        var description = ports.addTo(NodeDescription.getDefaultInstance(), List.of(published));
 
-        assertThat(description.getTcpPortsList()).containsExactly(22, 8080);
+        assertThat(description.getTcpPortsList()).containsExactly(22, 443, 8080);
         assertThat(description.getUdpPortsList()).containsExactly(53);
     }
 
@@ -55,10 +61,11 @@ class HostPortsTest {
                     HEAD
                             + "  10: 00000000:0035 00000000:0000 07 00000000:00000000\n"
                             + "  11: 00000000:" + port + " 00000000:0000 07 00000000:00000000\n");
-            assertThat(ports.addTo(NodeDescription.getDefaultInstance()).getUdpPortsList())
+            assertThat(ports.addTo(NodeDescription.getDefaultInstance(), List.of())
+                            .getUdpPortsList())
                     .isSubsetOf(53);
         }
-        assertThat(ports.addTo(NodeDescription.getDefaultInstance()).getUdpPortsList())
+        assertThat(ports.addTo(NodeDescription.getDefaultInstance(), List.of()).getUdpPortsList())
                 .contains(53);
     }
 }

@@ -1,9 +1,11 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.Network;
+import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
 import dev.muster.api.PredefinedNetwork;
+import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.api.check.LocalNetworkCheck;
 import dev.muster.net.OverlayException;
@@ -12,6 +14,7 @@ import dev.muster.rpc.RpcCode;
 import dev.muster.rpc.RpcFailure;
 import dev.muster.worker.journal.JournalFailure;
 import dev.muster.worker.journal.Records;
+import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.LocalNetworks;
 import dev.muster.worker.task.TaskFailure;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -31,14 +35,21 @@ public final class UserNetworks {
     private static final int ID_BYTES = 32;
 
     private final Standalones containers;
+    private final Supplier<List<AssignedTask>> tasks;
     private final StandaloneParts parts;
     private final Records<Network> records;
     private final List<AddressPool> pools;
     private final RandomGenerator random;
 
     /** Takes over the networks that an earlier process has left. */
-    public UserNetworks(Standalones containers, Path directory, List<AddressPool> pools, RandomGenerator random) {
+    public UserNetworks(
+            Standalones containers,
+            Supplier<List<AssignedTask>> tasks,
+            Path directory,
+            List<AddressPool> pools,
+            RandomGenerator random) {
         this.containers = containers;
+        this.tasks = tasks;
         this.parts = containers.parts();
         this.records = new Records<>(directory, Network.parser(), Network::getId);
         this.pools = List.copyOf(pools);
@@ -119,7 +130,7 @@ public final class UserNetworks {
         publish("destroy", network);
     }
 
-    /** A running container in the network, or a network that has its configuration from it. */
+    /** A running container in the network, or a network that has its configuration from it here. */
     public Optional<String> user(Network network) {
         var name = network.getSpec().getAnnotations().getName();
         return Stream.concat(
@@ -128,12 +139,19 @@ public final class UserNetworks {
                                 .filter(one -> one.getPlacesList().stream()
                                         .anyMatch(place -> place.getNetworkId().equals(network.getId())))
                                 .map(one -> "container " + one.getSpec().getName()),
-                        known().all().stream()
+                        Stream.concat(known().all().stream(), networksOfTasks())
                                 .map(Network::getSpec)
                                 .filter(other -> other.getConfigFrom().equals(name))
                                 .map(other ->
                                         "network " + other.getAnnotations().getName()))
                 .findFirst();
+    }
+
+    private Stream<Network> networksOfTasks() {
+        return tasks.get().stream()
+                .filter(task -> !TaskStates.ended(task.task()) && !TaskStates.stopRequested(task.task()))
+                .flatMap(task -> task.networks().values().stream())
+                .map(NetworkAssignment::getNetwork);
     }
 
     private void change(Runnable change) {

@@ -76,11 +76,11 @@ final class ContainerClaims {
                         "a container has up to " + MAX_NAMES + " names in a network, each of the form " + NAME);
             } else if (network.isEmpty()) {
                 answer.setRefusal("network " + reference + " not found");
-            } else if (!network.get().getSpec().getAttachable()) {
-                answer.setRefusal("network " + reference + " not manually attachable: create it with --attachable");
             } else if (!NetworkDriver.OVERLAY.drives(network.get().getSpec())) {
                 answer.setRefusal("network " + reference
                         + " is for services: give stand-alone containers a macvlan network of this host");
+            } else if (!network.get().getSpec().getAttachable()) {
+                answer.setRefusal("network " + reference + " not manually attachable: create it with --attachable");
             } else {
                 problemOfAddress(state, nodeId, network.get(), one, wanted)
                         .ifPresentOrElse(
