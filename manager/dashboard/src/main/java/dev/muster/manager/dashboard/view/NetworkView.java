@@ -50,7 +50,9 @@ public record NetworkView(
             return new Summary(Mark.BAD, row.name() + " has no subnet.", Words.sentence(row.error()), row.name());
         }
 
-        String free = Words.count(row.addresses().free(), "address is", "addresses are") + " free.";
+        String free = row.addresses().all() == 0
+                ? "Each node gives out its own addresses."
+                : Words.count(row.addresses().free(), "address is", "addresses are") + " free.";
         return new Summary(
                 row.mark(),
                 row.users().isNone()
