@@ -77,6 +77,9 @@ public final class OciSpec {
         if (!kernel.getUtsMode().equals(SharedNamespaces.HOST)) {
             root.put("hostname", plan.hostname());
         }
+        if (!kernel.getDomainname().isEmpty()) {
+            root.put("domainname", kernel.getDomainname());
+        }
         kernel.getAnnotationsMap()
                 .forEach((key, value) -> root.withObjectProperty("annotations").put(key, value));
         root.set("mounts", OciMounts.of(plan, host));

@@ -21,7 +21,8 @@ final class Sysctls {
         });
         boolean hostNetwork = network instanceof ContainerNetwork.Host;
         Map<String, String> result = new TreeMap<>();
-        if (!plan.kernel().getDomainname().isEmpty()) {
+        // Mapped users cannot write it. They rely on the field of the spec, which older runtimes do not know.
+        if (!plan.kernel().getDomainname().isEmpty() && plan.users().isEmpty()) {
             result.put("kernel.domainname", plan.kernel().getDomainname());
         }
         if (!hostNetwork && !(network instanceof ContainerNetwork.Shared)) {
