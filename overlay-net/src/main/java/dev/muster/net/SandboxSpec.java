@@ -89,6 +89,12 @@ public record SandboxSpec(
                 .toList();
     }
 
+    boolean hasLinksAndNamesOf(SandboxSpec other) {
+        return networkIds().equals(other.networkIds())
+                && egress == other.egress
+                && local.getNamesList().equals(other.local.getNamesList());
+    }
+
     /** The best of its local networks that lead to the outside: by priority, then a bridge, then the first. */
     Optional<BridgeEndpoint> bestGateway() {
         return bridges().stream()

@@ -277,8 +277,8 @@ final class Sandboxes {
 
     Optional<Sandbox> relink(SandboxSpec spec) {
         var before = sandboxes.get(spec.id());
-        if (before == null) {
-            return Optional.empty();
+        if (before == null || before.spec().hasLinksAndNamesOf(spec)) {
+            return find(spec.id());
         }
         var moved = builder.relink(before, spec);
         SandboxRecord after;

@@ -12,6 +12,8 @@ public record HostRoutes(List<Route> routes) {
     /** Wider routes stand for the default route: OpenVPN adds 0.0.0.0/1 and 128.0.0.0/1. */
     private static final int WIDEST_PREFIX = 8;
 
+    private static final int WIDEST_LAN = 16;
+
     /** Room for 4,000 containers in each of more than 200 networks. */
     private static final int NETWORK_BITS = 20;
 
@@ -27,6 +29,16 @@ public record HostRoutes(List<Route> routes) {
     /** A network of this host inside the subnet: its addresses would be used twice. */
     public Optional<Subnet> conflict(Subnet subnet) {
         return inside(subnet).filter(Route::onLink).map(Route::destination).findFirst();
+    }
+
+    /** A network of this host that a bridge with this subnet would hide, as a whole or in part. The huge ones of clouds are mostly empty. */
+    public Optional<Subnet> hidden(Subnet subnet) {
+        return conflict(subnet)
+                .or(() -> routes.stream()
+                        .filter(Route::onLink)
+                        .map(Route::destination)
+                        .filter(network -> network.prefixBits() >= WIDEST_LAN && network.overlaps(subnet))
+                        .findFirst());
     }
 
     /** Any route that overlaps the subnet: a part of its destination would be out of reach. */

@@ -7,6 +7,7 @@ import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkDriver;
 import dev.muster.api.NetworkSpec;
+import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Subnet;
 import dev.muster.net.plan.AddressPool;
 import dev.muster.net.plan.HostRoutes;
@@ -76,12 +77,15 @@ record LocalSubnets(List<Network> others, HostRoutes routes, List<AddressPool> p
                     throw overlaps(
                             subnet,
                             config.getSubnet() + " of network "
-                                    + other.getSpec().getAnnotations().getName());
+                                    + other.getSpec().getAnnotations().getName()
+                                    + (PredefinedNetwork.is(other)
+                                            ? ". Choose another subnet, or move that network with musterd --egress-subnet"
+                                            : ""));
                 }
             }
         }
         if (NetworkDriver.BRIDGE.drives(spec)) {
-            Subnet.parse(subnet).flatMap(routes::conflict).ifPresent(route -> {
+            Subnet.parse(subnet).flatMap(routes::hidden).ifPresent(route -> {
                 throw overlaps(subnet, route + ", which is a network of this host");
             });
         }

@@ -105,9 +105,28 @@ public final class Standalone {
         if (state.runs()) {
             work().adopt();
             watchHealth();
+            if (StandaloneRules.hasOwnNetwork(now().getSpec())) {
+                Thread.ofVirtual().name("relink-" + now().getKey()).start(this::restoreLinks);
+            }
         }
         thread = Optional.of(
                 Thread.ofVirtual().name("container-" + now().getKey()).start(this::runSteps));
+    }
+
+    /** An earlier process may have ended after it changed the container's links, and before it recorded that. */
+    private void restoreLinks() {
+        try {
+            parts.node().networks().awaitTables();
+            try (var _ = lock()) {
+                if (state.runs()) {
+                    work().steps().relink();
+                }
+            }
+        } catch (RuntimeException e) {
+            warn(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Ends its thread; the container keeps running. */

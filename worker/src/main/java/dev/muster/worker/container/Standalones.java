@@ -94,7 +94,9 @@ public final class Standalones implements AutoCloseable {
         spec.getNetworksList().stream()
                 .filter(config -> PredefinedNetwork.of(config.getTarget()).isPresent())
                 .flatMap(config -> config.getLinksList().stream())
-                .forEach(link -> others.apply(ContainerLink.parse(link).container()));
+                .forEach(link -> {
+                    var _ = others.apply(ContainerLink.parse(link).container());
+                });
         var key = TaskNames.STANDALONE + Ids.create(random);
         var container = ShortForms.expand(spec, name -> others.apply(name).mounts()).toBuilder();
         container.setHostname(hostname(spec, key, others));
