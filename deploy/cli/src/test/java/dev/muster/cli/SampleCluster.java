@@ -134,6 +134,7 @@ final class SampleCluster {
         cluster(daemon);
         services(daemon);
         others(daemon);
+        containers(daemon);
         ofTheNode(daemon);
     }
 
@@ -232,8 +233,6 @@ final class SampleCluster {
     }
 
     private static void others(FakeDaemon daemon) {
-        // The image "missing" is there at every second request.
-        var pulled = new AtomicBoolean();
         String secret = "id: \"i\" spec { annotations { name: \"s\" labels { key: \"old\" value: \"1\" } } }";
         String services = "services { key: \"sidaaaaaaaaaaaaaaaaaaaaaa\" value: \"web\" }";
         String network = "id: \"front-idaaaaaaaaaaaaaaaa\" spec { annotations { name: \"front\" } }";
@@ -264,7 +263,14 @@ final class SampleCluster {
                 })
                 .json("/secrets/s", "{\"ID\":\"i\"}")
                 .json("/configs/c", "{\"ID\":\"j\"}")
-                .json("/containers/json", CONTAINERS)
+                .json("/networks/front", "{\"Id\":\"f\"}")
+                .json("/networks/front?verbose=true", "{\"Id\":\"f\",\"Services\":{}}");
+    }
+
+    private static void containers(FakeDaemon daemon) {
+        // The image "missing" is there at every second request.
+        var pulled = new AtomicBoolean();
+        daemon.json("/containers/json", CONTAINERS)
                 .json(
                         "/containers/c/json",
                         "{\"Id\":\"c\",\"State\":{\"Running\":true},\"Config\":{\"OpenStdin\":true}}")
@@ -307,8 +313,6 @@ final class SampleCluster {
                         request -> request.method().equals("HEAD")
                                 ? FILE.getBytes(StandardCharsets.ISO_8859_1)
                                 : FakeDaemon.ok("application/x-tar", new byte[0]))
-                .raw(ControlCalls.exec(), _ -> (UPGRADED + ENDED).getBytes(StandardCharsets.ISO_8859_1))
-                .json("/networks/front", "{\"Id\":\"f\"}")
-                .json("/networks/front?verbose=true", "{\"Id\":\"f\",\"Services\":{}}");
+                .raw(ControlCalls.exec(), _ -> (UPGRADED + ENDED).getBytes(StandardCharsets.ISO_8859_1));
     }
 }
