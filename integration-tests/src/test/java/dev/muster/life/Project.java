@@ -10,7 +10,10 @@ record Project(Life life) {
     private static final String UP = """
         set -e
         docker network create app_front; docker network create --internal --subnet 172.29.0.0/24 app_back
-        serve() { docker run -qd --init --restart unless-stopped --name app-$1 --hostname $1 --network-alias $1 "${@:2}" busybox httpd -f -h /etc; }
+        serve() {
+            name=$1; shift
+            docker run -qd --init --restart unless-stopped --name app-$name --hostname $name --network-alias $name "$@" busybox httpd -f -h /etc
+        }
         serve store --network app_back --ip 172.29.0.2
         serve site --network app_front -p 8600:80
         serve api --network app_front
