@@ -197,4 +197,20 @@ class ContainersIT {
         new Transcript(cluster, 1, "muster").play("macvlan-services");
         type(WORKER, "muster network rm wire");
     }
+
+    @Test
+    @Order(11)
+    void aLinkThatTheDaemonDidNotRecordBeforeItsCrashIsRemoved() {
+        var data = cluster.dir().resolve("node-" + WORKER);
+        var links = "docker exec half ls /sys/class/net | grep -c eth";
+        type(WORKER, "docker network create extra && docker run -d --init --name half busybox sleep 1h");
+        type(WORKER, "cd " + data + " && cp -a containers earlier && docker network connect extra half");
+        assertThat(type(WORKER, links)).isEqualTo("2");
+
+        cluster.host("kill", WORKER);
+        type(WORKER, "cd " + data + " && rm -r containers && mv earlier containers");
+        cluster.host("start", WORKER);
+        soon(WORKER, links, "1");
+        type(WORKER, "docker network rm extra && docker rm -f half");
+    }
 }
