@@ -44,6 +44,7 @@
         <bouncycastle.version>1.87</bouncycastle.version>
         <docker-java.version>3.7.1</docker-java.version>
         <commons-compress.version>1.28.0</commons-compress.version>
+        <cron-utils.version>9.2.1</cron-utils.version>
         <grpc.version>1.85.1</grpc.version>
         <jackson.version>2.21.8</jackson.version>
         <jspecify.version>1.0.1</jspecify.version>
@@ -295,6 +296,12 @@
                 <groupId>com.google.re2j</groupId>
                 <artifactId>re2j</artifactId>
                 <version>${re2j.version}</version>
+            </dependency>
+            <!-- Schedules in cron's grammar, whose rules for days and weeks are easy to get wrong. -->
+            <dependency>
+                <groupId>com.cronutils</groupId>
+                <artifactId>cron-utils</artifactId>
+                <version>${cron-utils.version}</version>
             </dependency>
             <!-- Tar archives come from users and registries: a well-tested library parses them. -->
             <dependency>

@@ -162,7 +162,7 @@ class StackConfigTest {
         image: x, deploy: {placement: {constraints: ["node.labels.type == ${UNSET}"]}} => f1.yml:1:61: service a: invalid constraint 'node.labels.type == ': value '' is invalid (UNSET is not set)
         image: x, deploy: {placement: {constraints: [role==x]}} => f1.yml:1:61: service a: unknown constraint 'role'
         image: "x:${UNSET}" => f1.yml:1:23: service a: ContainerSpec:
-        image: x, volumes: ["nfs:/v"] => service a: volume driver "nfs"
+        image: x, volumes: ["nfs:/v"] => invalid option: "speed"
         image: x, networks: [host, default] => service a: network host cannot be combined with other networks
         image: x, networks: [wide] => network wide: ipam configuration: invalid subnet 10.0.0.1/8
         image: x, ports: ["80:80", "80:81"] => service a: EndpointSpec: duplicate published ports
@@ -172,7 +172,8 @@ class StackConfigTest {
         image: x, logging: {driver: splunk} => splunk
         """)
     void findsWhatManagersWouldRefuse(String lines, String problem) {
-        String file = "services: {a: {" + lines + "}}\nvolumes: {nfs: {driver: nfs}}\nsecrets: {s: {file: gone}}\n"
+        String file = "services: {a: {" + lines
+                + "}}\nvolumes: {nfs: {driver_opts: {speed: high}}}\nsecrets: {s: {file: gone}}\n"
                 + "networks: {host: {external: true}, wide: {ipam: {config: [{subnet: 10.0.0.1/8}]}}}";
         assertThat(Stacks.of(file).rendered(true).refused())
                 .singleElement()

@@ -71,7 +71,7 @@ class StackProblemsTest {
         volumes: [{type: tmpfs, target: /x, volume: {nocopy: true}}] => f1.yml:1:42: service web: volume options are incompatible with type tmpfs
         volumes: [{type: bind, source: /a, target: /x, bind: {recursive: no}}] => f1.yml:1:42: service web: bind.recursive must be enabled, disabled, writable or readonly
         volumes: [{type: foo, target: /x}] => f1.yml:1:42: service web: volume type must be volume, bind, tmpfs, npipe, or cluster
-        volumes: [{type: cluster, source: a, target: /x}] => f1.yml:1:42: service web: volumes of type cluster are not supported yet
+        volumes: [{type: cluster, source: a, target: /x}] => f1.yml:1:42: service web: cluster volume "a" must be in the top-level volumes section, with x-cluster-spec or as external
         tmpfs: run          => f1.yml:1:39: service web: invalid tmpfs "run": the target must be an absolute path (expected /TARGET[:size=64m,mode=1777])
         networks: [x]       => f1.yml:1:43: service web: undefined network "x" (name it in the top-level networks section)
         secrets: [x]        => f1.yml:1:42: service web: undefined secret "x" (name it in the top-level secrets section)

@@ -113,6 +113,9 @@ final class CleanUp {
                 result.addSkipped(NodeItems.skipped(item, GONE));
             } else if (!Timestamps.of(volume.get().createdAt()).equals(item.getCreatedAt())) {
                 result.addSkipped(NodeItems.skipped(item, "it is a new volume with the same name"));
+            } else if (volume.get().ofPlugin()) {
+                result.addSkipped(
+                        NodeItems.skipped(item, "other nodes may use the data of its plugin: use `volume rm`"));
             } else {
                 long bytes = Math.max(0, NodeVolumes.size(volume.get()));
                 volumes.remove(item.getId(), true);

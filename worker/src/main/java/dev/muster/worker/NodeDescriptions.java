@@ -7,6 +7,7 @@ import dev.muster.api.Plugin;
 import dev.muster.api.Resources;
 import dev.muster.api.Timestamps;
 import dev.muster.pki.NodeIdentity;
+import dev.muster.worker.volume.LocalVolumes;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -17,7 +18,7 @@ final class NodeDescriptions {
     private static final long NANO_CPUS = 1_000_000_000L;
 
     /** Raised when managers may rely on something new in agents. 2: they search logs. 3: they open a port on one address. 4: their networks can have IPv6. 6: they prepare a task while the one that it replaces holds its host ports. 7: they have macvlan networks. */
-    private static final int FEATURE_LEVEL = 7;
+    private static final int FEATURE_LEVEL = 8;
 
     private static final Map<String, List<String>> PLUGINS = Map.of(
             "Volume", List.of("local"),
@@ -61,5 +62,11 @@ final class NodeDescriptions {
                 .setCertificateExpiresAt(
                         Timestamps.of(identity.certificate().getNotAfter().toInstant()))
                 .build();
+    }
+
+    static List<Plugin> plugins(LocalVolumes volumes) {
+        return volumes.plugins().names().stream()
+                .map(name -> Plugin.newBuilder().setType("Volume").setName(name).build())
+                .toList();
     }
 }

@@ -3,8 +3,10 @@ package dev.muster.worker;
 import dev.muster.api.Architectures;
 import dev.muster.api.StandaloneContainer;
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.net.Overlay;
 import dev.muster.worker.agent.Agent;
 import dev.muster.worker.container.StandaloneParts;
+import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.image.ContainerdImages;
@@ -24,13 +26,18 @@ import dev.muster.worker.secret.SecretMounts;
 import dev.muster.worker.task.CpuGate;
 import dev.muster.worker.task.NodeFacts;
 import dev.muster.worker.task.NodeServices;
+import dev.muster.worker.task.OverlayNetwork;
+import dev.muster.worker.task.SandboxNetwork;
 import dev.muster.worker.task.StartTimes;
 import dev.muster.worker.task.TaskDirectories;
 import dev.muster.worker.task.TaskNetworks;
 import dev.muster.worker.volume.LocalVolumes;
+import dev.muster.worker.volume.VolumePlugins;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -38,6 +45,8 @@ import java.util.function.Supplier;
 
 /** Opens the services that tasks need on this node, with the state that an earlier process left. */
 record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
+    private static final Logger LOG = System.getLogger(WorkerNode.class.getName());
+
     static NodeParts open(
             WorkerConfig config,
             TimeAndRandomness sources,
@@ -65,7 +74,12 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 logs,
                 new TaskNetworks(),
                 SecretMounts.open(config.runDir().resolve("secrets")),
-                LocalVolumes.open(data.resolve("volumes"), clock, events),
+                LocalVolumes.open(
+                        data.resolve("volumes"),
+                        clock,
+                        events,
+                        new VolumePlugins(config.defaults().pluginDirs(), VolumePlugins.TIMEOUT)),
+                new CsiNode(data.resolve("csi"), config.runDir().resolve("csi")),
                 HealthMonitor.start(sources.nanoTime(), clock),
                 TaskDirectories.open(data.resolve("tasks"), config.runDir().resolve("tasks")),
                 Journal.open(data.resolve("journal")),
@@ -75,6 +89,8 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 sources.nanoTime(),
                 new StartTimes(meters),
                 events);
+        services.volumes().plugins().watch(services.volumes());
+        services.csi().start();
         return new NodeParts(services, runtime.kept(), logs);
     }
 
@@ -93,6 +109,18 @@ record NodeParts(NodeServices services, KeptContainers kept, LogSpool logs) {
                 Architectures.ofThisMachine(),
                 sources.clock(),
                 sources.secureRandom());
+    }
+
+    static SandboxNetwork openNetwork(
+            WorkerConfig config, TimeAndRandomness sources, String underlayAddress, int vxlanPort) {
+        config.requireDataPathPort(underlayAddress, vxlanPort);
+        var overlay = Overlay.open(
+                config.overlayConfig(underlayAddress, vxlanPort),
+                sources.clock(),
+                sources.nanoTime(),
+                sources.secureRandom());
+        LOG.log(Level.INFO, "networks on {0}, VXLAN port {1}", underlayAddress, String.valueOf(vxlanPort));
+        return new OverlayNetwork(overlay);
     }
 
     static void makeDirectory(Path directory) {

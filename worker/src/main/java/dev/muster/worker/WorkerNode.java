@@ -21,6 +21,7 @@ import dev.muster.worker.agent.Agent;
 import dev.muster.worker.agent.AgentConfig;
 import dev.muster.worker.agent.ClusterListener;
 import dev.muster.worker.agent.ManagerLinks;
+import dev.muster.worker.backup.BackupWorks;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.Standalones;
 import dev.muster.worker.container.UserNetworks;
@@ -37,9 +38,9 @@ import dev.muster.worker.runtime.containerd.ContainerdDaemon;
 import dev.muster.worker.runtime.containerd.HostProbe;
 import dev.muster.worker.runtime.containerd.OciRuntime;
 import dev.muster.worker.runtime.containerd.SnapshotSizes;
+import dev.muster.worker.storage.NodeStorage;
+import dev.muster.worker.storage.TransferServer;
 import dev.muster.worker.task.NodeServices;
-import dev.muster.worker.task.OverlayNetwork;
-import dev.muster.worker.task.SandboxNetwork;
 import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskNetworks;
 import dev.muster.worker.usage.HostUsage;
@@ -77,8 +78,10 @@ public final class WorkerNode implements AutoCloseable {
     private final Standalones standalones;
     private final UserNetworks userNetworks;
     private final Containers containers;
+    private final NodeStorage storage;
     private final Handler containerApi;
     private final ImageHousekeeping housekeeping;
+
     private final UserImages userImages;
     private final ContentsReport contents;
     private final NodeDescription host;
@@ -104,6 +107,7 @@ public final class WorkerNode implements AutoCloseable {
         this.images = NodeParts.openImages(config, sources, daemon);
         var parts = NodeParts.open(config, sources, daemon, ociRuntime, images, meters);
         this.services = parts.services();
+
         this.standalones = new Standalones(
                 parts.forStandalones(config, () -> agent), name -> userImages().handle(name), sources.secureRandom());
         this.userNetworks = new UserNetworks(
@@ -114,7 +118,9 @@ public final class WorkerNode implements AutoCloseable {
                 sources.secureRandom());
         this.containers = new Containers(services, this::controllers, Optional.of(standalones));
         this.containerApi = api.apply(containers);
+        this.storage = new NodeStorage(containers, config.runDir());
         this.agent = newAgent();
+        BackupWorks.addTo(storage, order -> agent.exec(order), config.dataDir(), host.getHostname(), sources.clock());
         this.housekeeping =
                 ImageHousekeeping.start(images, containers, () -> controllers().tasks());
         this.userImages = images.forUsers(config.dataDir().resolve("uploads"), housekeeping::inUse);
@@ -154,27 +160,17 @@ public final class WorkerNode implements AutoCloseable {
     private Agent newAgent() {
         var made = new Agent(
                 services,
-                this::openNetwork,
+                (address, port) -> NodeParts.openNetwork(config, sources, address, port),
                 this::description,
                 new HostUsage(Path.of("/proc"), config.dataDir()),
                 containerApi,
                 containers::exactTask,
                 volumes(),
+                storage.executor(),
                 sources.random().split());
         made.answer(NodeCall.CONTENTS, this::contents);
         made.answer(NodeCall.PRUNE, this::prune);
         return made;
-    }
-
-    private SandboxNetwork openNetwork(String underlayAddress, int vxlanPort) {
-        config.requireDataPathPort(underlayAddress, vxlanPort);
-        var overlay = Overlay.open(
-                config.overlayConfig(underlayAddress, vxlanPort),
-                sources.clock(),
-                sources.nanoTime(),
-                sources.secureRandom());
-        LOG.log(Level.INFO, "networks on {0}, VXLAN port {1}", underlayAddress, String.valueOf(vxlanPort));
-        return new OverlayNetwork(overlay);
     }
 
     /** Reserves the TCP ports on which other nodes reach this daemon, so that no service can take them over. */
@@ -263,8 +259,11 @@ public final class WorkerNode implements AutoCloseable {
         return hostPorts.addTo(
                 described.toBuilder()
                         .mergeFrom(dashboard)
+                        .setListenPort(storage.transfers().advertisedPort())
                         .setNetwork(services.networks().describe())
                         .addAllVolumes(services.volumes().kept())
+                        .addAllPlugins(NodeDescriptions.plugins(services.volumes()))
+                        .addAllCsiDrivers(services.csi().drivers())
                         .build(),
                 standalones.all().stream()
                         .flatMap(one -> one.now().getStatus().getHostPortsList().stream())
@@ -300,6 +299,10 @@ public final class WorkerNode implements AutoCloseable {
 
     public NodeVolumes volumes() {
         return new NodeVolumes(services.volumes(), containers::volumeUsers);
+    }
+
+    public TransferServer transfers() {
+        return storage.transfers();
     }
 
     public OciRuntime ociRuntime() {
@@ -362,7 +365,10 @@ public final class WorkerNode implements AutoCloseable {
     /** Containers keep running with their networks, names and logs. DNS waits for the next process. */
     @Override
     public synchronized void close() {
+        storage.close();
         housekeeping.close();
+        services.volumes().plugins().close();
+        services.csi().close();
         standalones.close();
         agent.close();
         services.networks().close();
@@ -382,6 +388,7 @@ public final class WorkerNode implements AutoCloseable {
     public synchronized void clearHost() {
         daemon.end();
         UserNamespace.clear(config.usersDir(), true);
+        services.csi().clear();
         destroyNetworks();
     }
 

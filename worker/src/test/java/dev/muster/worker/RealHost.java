@@ -3,6 +3,8 @@ package dev.muster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Architectures;
+import dev.muster.api.DnsConfig;
+import dev.muster.api.Driver;
 import dev.muster.api.ImageReference;
 import dev.muster.api.TimeAndRandomness;
 import dev.muster.net.OverlayConfig;
@@ -11,7 +13,7 @@ import dev.muster.worker.image.TestImage;
 import dev.muster.worker.image.TestRegistry;
 import dev.muster.worker.mount.MountTable;
 import dev.muster.worker.runtime.containerd.RealContainerd;
-import dev.muster.worker.task.TaskLab;
+import dev.muster.worker.task.ContainerDefaults;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +100,13 @@ final class RealHost implements AutoCloseable {
                 Optional.empty(),
                 Optional.of("/" + name),
                 RegistrySettings.of(registryHosts),
-                TaskLab.NO_DEFAULTS,
+                new ContainerDefaults(
+                        Driver.getDefaultInstance(),
+                        List.of(),
+                        DnsConfig.getDefaultInstance(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(home.resolve("plugins"))),
                 Path.of("/etc/resolv.conf"),
                 "muw",
                 "172.29.0.0/16",

@@ -13,8 +13,12 @@ import dev.muster.api.StandaloneContainer.Phase;
 import dev.muster.api.StandaloneSpec;
 import dev.muster.worker.container.Standalone;
 import dev.muster.worker.image.PullProgress;
+import dev.muster.worker.mount.MountTable;
+import dev.muster.worker.mount.Mounts;
 import dev.muster.worker.task.StopOrder;
 import dev.muster.worker.volume.VolumeRequest;
+import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,5 +149,54 @@ class StandaloneRealTest {
 
     private Standalone create(StandaloneSpec.Builder spec) throws InterruptedException {
         return worker.containers().own(worker.containers().create(spec.build()).getId(), "");
+    }
+
+    @Test
+    void aVolumeOfRcloneOutlivesTheDaemonAndIsUnmountedWithItsContainer() throws Exception {
+        var home = host.home();
+        var remote = Files.createDirectories(home.resolve("remote"));
+        var mountpoint = home.resolve("rclone/shared");
+        var socket = Files.createDirectories(home.resolve("plugins")).resolve("rclone.sock");
+        var rclone = new ProcessBuilder(
+                        "rclone",
+                        "serve",
+                        "docker",
+                        "--socket-addr=" + socket,
+                        "--base-dir=" + mountpoint.getParent(),
+                        "--cache-dir=" + home.resolve("cache"),
+                        "--config=/dev/null",
+                        "--no-spec")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            await(
+                    "the node reports it",
+                    () -> worker.description().getPluginsList().stream()
+                            .anyMatch(plugin -> plugin.getName().equals("rclone")));
+            worker.volumes()
+                    .create(new VolumeRequest(
+                            "shared", "rclone", Map.of("remote", remote.toString()), Map.of(), false));
+            var container = create(spec("sh", "-c", "echo hello >/data/file; sleep 1000")
+                    .addBinds("shared:/data")
+                    .setVolumeDriver("rclone"));
+            container.start();
+            await("the file arrives", () -> remote.resolve("file").toFile().length() > 0);
+            worker.close();
+            worker = host.startWorker();
+            assertThat(worker.volumes().inspect("shared").orElseThrow().mountpoint())
+                    .isEqualTo(mountpoint);
+            assertThat(MountTable.isMountPoint(mountpoint)).isTrue();
+
+            worker.containers().own("one", "").remove(true, true);
+
+            assertThat(MountTable.isMountPoint(mountpoint)).isFalse();
+            worker.volumes().remove("shared", false);
+            assertThat(remote.resolve("file")).hasContent("hello");
+        } finally {
+            rclone.destroy();
+            rclone.waitFor(Duration.ofSeconds(30));
+            Mounts.unmount(mountpoint);
+        }
     }
 }

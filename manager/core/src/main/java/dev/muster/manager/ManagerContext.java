@@ -1,9 +1,12 @@
 package dev.muster.manager;
 
 import dev.muster.api.TimeAndRandomness;
+import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
+import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.EventLoopGroup;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -12,15 +15,19 @@ import java.util.function.Consumer;
  *
  * @param loops the daemon's epoll event loops; they outlive the manager
  * @param images how tags are resolved
+ * @param repositories how a backup target is reached
  * @param failed called when this manager cannot continue: its log or state cannot be written or read
  * @param identitySeal called with the key that seals the node's TLS key on disk, or empty if it is not to be sealed;
  *     often called with the same value, and called again if it throws
  * @param meters the registry for the manager's metrics; it outlives the manager
+ * @param nodeServices the services of the rest of the daemon, which share the manager's port
  */
 public record ManagerContext(
         EventLoopGroup loops,
         ImageResolver images,
+        Repositories repositories,
         Consumer<Throwable> failed,
         Consumer<Optional<byte[]>> identitySeal,
         TimeAndRandomness sources,
-        MeterRegistry meters) {}
+        MeterRegistry meters,
+        List<BindableService> nodeServices) {}

@@ -33,6 +33,7 @@ public final class AuditText {
     public static String type(AuditSubject subject) {
         return subject.getType().isEmpty()
                 ? LetterCase.lower(subject.getKind().name().substring("KIND_".length()))
+                        .replace('_', ' ')
                 : subject.getType();
     }
 

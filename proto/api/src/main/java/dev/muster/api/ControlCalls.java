@@ -313,7 +313,7 @@ public final class ControlCalls {
                 ServiceHistoryResponse.parser());
     }
 
-    private static <Q extends MessageLite, R extends MessageLite> Call<Q, R> call(
+    static <Q extends MessageLite, R extends MessageLite> Call<Q, R> call(
             String method, UserRole role, ObjectType type, Parser<Q> requests, Parser<R> responses) {
         return call(method, Rule.of(role, method, type), requests, responses);
     }

@@ -56,6 +56,15 @@ public final class NodeCalls {
                 BackupResponse.parser());
     }
 
+    /** Sends the cluster's state from this manager to the backup target. */
+    public static Call<SendStateRequest, SendStateResponse> sendState() {
+        return call(
+                "SendState",
+                Rule.of(ADMIN, "SendState", OBJECT).recording(REQUEST),
+                SendStateRequest.parser(),
+                SendStateResponse.parser());
+    }
+
     /** Records that a backup is complete. Only the client knows whether it could write the file. */
     public static Call<ConfirmBackupRequest, ConfirmBackupResponse> confirmBackup() {
         return call("ConfirmBackup", ADMIN, OBJECT, ConfirmBackupRequest.parser(), ConfirmBackupResponse.parser());

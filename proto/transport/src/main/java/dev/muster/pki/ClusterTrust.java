@@ -17,8 +17,20 @@ final class ClusterTrust extends ChainTrust {
     private final InstantSource clock;
     private final Optional<NodeRole> required;
     private final RevokedNodes revoked;
+    private final Optional<NodeRole> serverRole;
 
     ClusterTrust(Supplier<NodeIdentity> own, InstantSource clock, Optional<NodeRole> required, RevokedNodes revoked) {
+        this(own, clock, required, revoked, Optional.of(NodeRole.ROLE_MANAGER));
+    }
+
+    /** @param serverRole empty if workers are trusted as servers too */
+    ClusterTrust(
+            Supplier<NodeIdentity> own,
+            InstantSource clock,
+            Optional<NodeRole> required,
+            RevokedNodes revoked,
+            Optional<NodeRole> serverRole) {
+        this.serverRole = serverRole;
         this.own = own;
         this.clock = clock;
         this.required = required;
@@ -33,7 +45,7 @@ final class ClusterTrust extends ChainTrust {
         }
         if (revoked.test(peer.nodeId(), chain[0].getNotBefore().toInstant())) {
             throw new CertificateException(
-                    "node " + peer.nodeId() + " is no longer a manager, or is not the expected manager");
+                    "node " + peer.nodeId() + " is no longer a manager, or is not the expected node");
         }
         if (role.isPresent() && peer.role() != role.get()) {
             throw new CertificateException("node " + peer.nodeId() + " is not a " + PeerIdentity.name(role.get()));
@@ -45,10 +57,9 @@ final class ClusterTrust extends ChainTrust {
         check(chain, required);
     }
 
-    /** Only managers serve. */
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain, Optional.of(NodeRole.ROLE_MANAGER));
+        check(chain, serverRole);
     }
 
     @Override

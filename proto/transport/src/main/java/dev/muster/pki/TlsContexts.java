@@ -86,6 +86,12 @@ public final class TlsContexts {
                 new ClusterTrust(key::identity, clock, Optional.empty(), (answering, _) -> !answering.equals(nodeId)));
     }
 
+    /** For gRPC to one specific node, which may be a worker. */
+    public SslContext peer(String nodeId) {
+        return client(new ClusterTrust(
+                key::identity, clock, Optional.empty(), (answering, _) -> !answering.equals(nodeId), Optional.empty()));
+    }
+
     private SslContext client(X509ExtendedTrustManager trust) {
         var builder = SslContextBuilder.forClient()
                 .keyManager(key)

@@ -44,6 +44,13 @@ public final class StackConverter {
         });
         networks(stack, result);
         objects(stack, result);
+        var volumes = new ClusterVolumeConverter(namespace, stack, context.problems());
+        entries(stack, "volumes").forEach((name, field) -> {
+            if (field.value() instanceof Value.Mapping entry
+                    && entry.find(ClusterVolumeConverter.KEY).isPresent()) {
+                volumes.convert(name, entry).ifPresent(result::addClusterVolumes);
+            }
+        });
         return result.build();
     }
 

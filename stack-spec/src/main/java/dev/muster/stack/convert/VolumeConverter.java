@@ -1,6 +1,7 @@
 package dev.muster.stack.convert;
 
 import dev.muster.api.BindOptions;
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.TmpfsOptions;
@@ -53,7 +54,8 @@ final class VolumeConverter {
                 source.isEmpty()
                         ? Optional.of(tmpfs(volume, mount.setType(Mount.Type.TMPFS)))
                         : refuse(service, volume, "invalid tmpfs source, source must be empty");
-            case "npipe", "cluster" ->
+            case "cluster" -> cluster(service, volume, mount.setType(Mount.Type.CLUSTER));
+            case "npipe" ->
                 source.isEmpty()
                         ? refuse(service, volume, "invalid " + type + " source, source cannot be empty")
                         : refuse(service, volume, "volumes of type " + type + " are not supported yet");
@@ -92,6 +94,25 @@ final class VolumeConverter {
         return mount.build();
     }
 
+    private Optional<Mount> cluster(String service, Value.Mapping volume, Mount.Builder mount) {
+        String source = volume.text("source");
+        if (source.isEmpty()) {
+            return refuse(service, volume, "invalid cluster source, source cannot be empty");
+        }
+        if (source.startsWith(ClusterVolumes.GROUP)) {
+            return Optional.of(mount.setSource(source).build());
+        }
+        return volumes.mapping(source)
+                .filter(entry -> entry.flag("external")
+                        || entry.find(ClusterVolumeConverter.KEY).isPresent())
+                .map(entry -> mount.setSource(namespace.nameOf(source, entry)).build())
+                .or(() -> refuse(
+                        service,
+                        volume,
+                        "cluster volume \"" + source
+                                + "\" must be in the top-level volumes section, with x-cluster-spec or as external"));
+    }
+
     private Optional<Mount> named(String service, Value.Mapping volume, Mount.Builder mount) {
         String source = volume.text("source");
         VolumeOptions.Builder options = VolumeOptions.newBuilder();
@@ -110,7 +131,11 @@ final class VolumeConverter {
         }
         Value.Mapping entry = (Value.Mapping) field.value();
         if (entry.find("x-cluster-spec").isPresent()) {
-            problems.add(entry.keyAt("x-cluster-spec"), "volume " + source + ": cluster volumes are not supported yet");
+            problems.add(
+                    entry.keyAt("x-cluster-spec"),
+                    "volume " + source + " is a cluster volume, but service " + service
+                            + " mounts it as a volume of its node",
+                    "use the long form, with type: cluster");
         }
         mount.setSource(namespace.nameOf(source, entry));
         if (!entry.flag("external")) {

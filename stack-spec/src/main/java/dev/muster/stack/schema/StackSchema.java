@@ -83,9 +83,33 @@ final class StackSchema {
                 .key("driver_opts", OPTIONS)
                 .key("external", external(Keyed.closed()))
                 .key("labels", LIST_OR_MAP)
-                .key("x-cluster-spec", 7, Keyed.open())
+                .key("x-cluster-spec", 7, clusterSpec())
                 .extensions(7)
                 .orNull();
+    }
+
+    private static Shape clusterSpec() {
+        var places = new ListOf(Keyed.closed().key("segments", OPTIONS), false);
+        var files = Keyed.closed().key("fs_type", STRING).key("mount_flags", new ListOf(STRING, false));
+        return Keyed.closed()
+                .key("group", STRING)
+                .key("availability", STRING)
+                .key(
+                        "access_mode",
+                        Keyed.closed()
+                                .key("scope", STRING)
+                                .key("sharing", STRING)
+                                .key("mount_volume", files.orNull())
+                                .key("block_volume", Keyed.closed().orNull()))
+                .key(
+                        "capacity_range",
+                        Keyed.closed()
+                                .key("required_bytes", Plain.STRING_OR_NUMBER)
+                                .key("limit_bytes", Plain.STRING_OR_NUMBER))
+                .key(
+                        "accessibility_requirements",
+                        Keyed.closed().key("requisite", places).key("preferred", places))
+                .key("secrets", new ListOf(Keyed.closed().key("key", STRING).key("secret", STRING), false));
     }
 
     private static Shape secret() {

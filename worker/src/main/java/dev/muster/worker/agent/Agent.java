@@ -17,6 +17,7 @@ import dev.muster.http.Handler;
 import dev.muster.net.OverlayConfig;
 import dev.muster.rpc.Conversation;
 import dev.muster.worker.lock.StateLock;
+import dev.muster.worker.storage.StorageExecutor;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.NodeServices;
 import dev.muster.worker.task.TaskControllers;
@@ -45,6 +46,7 @@ public final class Agent implements AutoCloseable {
     private final NodeServices node;
     private final Supplier<NodeDescription> description;
     private final UsageMeter usage;
+    private final StorageExecutor storage;
     private final RandomGenerator random;
     private final LastClusterState memory = new LastClusterState();
     private final StatusOutbox outbox;
@@ -75,10 +77,12 @@ public final class Agent implements AutoCloseable {
             Handler containers,
             Function<String, Optional<AssignedTask>> tasks,
             NodeVolumes volumes,
+            StorageExecutor storage,
             RandomGenerator random) {
         this.node = node;
         this.description = description;
         this.random = random;
+        this.storage = storage;
         this.outbox = new StatusOutbox(node.nanoClock());
         this.controllers = new TaskControllers(node, listener);
         this.usage = new UsageMeter(host, node.runtime(), controllers::running, node.nanoClock());
@@ -154,6 +158,8 @@ public final class Agent implements AutoCloseable {
                     logs,
                     calls,
                     node.networks().attachments(),
+                    storage,
+                    node.csi(),
                     node.journal(),
                     () -> description.get().toBuilder()
                             .addAllProblems(applier.problems())
@@ -249,6 +255,7 @@ public final class Agent implements AutoCloseable {
     public void close() {
         disconnect();
         applier.close();
+        storage.forget();
         controllers.close();
     }
 }

@@ -10,6 +10,7 @@ import dev.muster.api.KnownTable;
 import dev.muster.api.ListenRequest;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
+import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionsRequest;
@@ -98,6 +99,8 @@ final class AgentSession {
             loop("assignments", () -> followAssignments(sessionId));
             loop("statuses", () -> sendStatuses(sessionId));
             loop("attachments", () -> sendAttachments(sessionId, first.getNode()));
+            loop("storage", () -> sendStorageReports(sessionId));
+            loop("csi", () -> parts.csi().report(report -> link.reportCsiWork(sessionId, report, CALL_TIMEOUT)));
             loop("calls", () -> followCalls(sessionId));
             loop("subscriptions", () -> followSubscriptions(sessionId));
             over.await();
@@ -286,6 +289,16 @@ final class AgentSession {
                     AttachContainersRequest.newBuilder().setSessionId(sessionId).addAllWanted(wanted);
             return link.attachContainers(request.build(), CALL_TIMEOUT).getAnswersList();
         });
+    }
+
+    private void sendStorageReports(String sessionId) throws InterruptedException {
+        parts.storage()
+                .report(report -> link.reportStorageWork(
+                        ReportStorageWorkRequest.newBuilder()
+                                .setSessionId(sessionId)
+                                .setReport(report)
+                                .build(),
+                        CALL_TIMEOUT));
     }
 
     private void followCalls(String sessionId) throws InterruptedException {

@@ -6,6 +6,7 @@ import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
 import dev.muster.api.Config;
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.CsiWork;
 import dev.muster.api.Driver;
 import dev.muster.api.Ids;
 import dev.muster.api.NetworkAssignment;
@@ -15,6 +16,7 @@ import dev.muster.api.NetworkPeer;
 import dev.muster.api.NetworkService;
 import dev.muster.api.Secret;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.StorageWork;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
 import dev.muster.net.OverlayTables;
@@ -36,6 +38,8 @@ import java.util.function.Function;
  * @param endpoints by NETWORK/TASK
  * @param services by NETWORK/SERVICE
  * @param logins X-Registry-Auth values by registry; like secrets, they are not in the journal
+ * @param works by id; they hold passwords, and are not in the journal either
+ * @param csiWorks likewise
  */
 record AssignmentSet(
         Map<String, Task> tasks,
@@ -46,9 +50,12 @@ record AssignmentSet(
         Map<String, NetworkPeer> peers,
         Map<String, NetworkEndpoint> endpoints,
         Map<String, NetworkService> services,
-        Map<String, String> logins) {
-    static final AssignmentSet EMPTY =
-            new AssignmentSet(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+        Map<String, String> logins,
+        Map<String, StorageWork> works,
+        Map<String, CsiWork> csiWorks) {
+    static final AssignmentSet EMPTY = new AssignmentSet(
+            Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(),
+            Map.of());
 
     /** The set after a change that came in one or more messages, in order; the first message gives the type. */
     AssignmentSet apply(List<AssignmentsMessage> messages) {
@@ -191,6 +198,8 @@ record AssignmentSet(
         private final Part<NetworkEndpoint> endpoints;
         private final Part<NetworkService> services;
         private final Part<String> logins;
+        private final Part<StorageWork> works;
+        private final Part<CsiWork> csiWorks;
 
         Draft(AssignmentSet start) {
             tasks = new Part<>(start.tasks);
@@ -202,6 +211,8 @@ record AssignmentSet(
             endpoints = new Part<>(start.endpoints);
             services = new Part<>(start.services);
             logins = new Part<>(start.logins);
+            works = new Part<>(start.works);
+            csiWorks = new Part<>(start.csiWorks);
         }
 
         void apply(AssignmentChange change) {
@@ -234,6 +245,8 @@ record AssignmentSet(
                     var service = item.getService();
                     services.put(service.getNetworkId() + "/" + service.getServiceId(), service);
                 }
+                case STORAGE_WORK -> works.put(item.getStorageWork().getId(), item.getStorageWork());
+                case CSI_WORK -> csiWorks.put(item.getCsiWork().getId(), item.getCsiWork());
                 // An item from a newer manager. This version does not know it and ignores it.
                 case ITEM_NOT_SET -> {}
             }
@@ -250,6 +263,8 @@ record AssignmentSet(
                 case NETWORK_PEER -> peers;
                 case NETWORK_ENDPOINT -> endpoints;
                 case NETWORK_SERVICE -> services;
+                case STORAGE_WORK -> works;
+                case CSI_WORK -> csiWorks;
                 case UNRECOGNIZED -> new Part<>(Map.of());
             };
         }
@@ -264,7 +279,9 @@ record AssignmentSet(
                     peers.finish(),
                     endpoints.finish(),
                     services.finish(),
-                    logins.finish());
+                    logins.finish(),
+                    works.finish(),
+                    csiWorks.finish());
         }
     }
 

@@ -9,13 +9,16 @@ import dev.muster.api.Peer;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.worker.agent.AssignmentApplier.NetworkSettings;
+import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.journal.Journal;
 import dev.muster.worker.journal.JournalFailure;
+import dev.muster.worker.storage.StorageExecutor;
 import dev.muster.worker.task.RequiredAttachments;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +48,8 @@ final class ManagerConnection implements AgentSession.Owner {
             LogShipper logs,
             CallServer calls,
             RequiredAttachments attachments,
+            StorageExecutor storage,
+            CsiNode csi,
             Journal journal,
             Supplier<NodeDescription> description,
             Supplier<NodeUsage> usage,
@@ -162,6 +167,8 @@ final class ManagerConnection implements AgentSession.Owner {
 
     /** Ends this node's tasks. The managers have reassigned them, so they would otherwise run twice. */
     private void endTasks() {
+        parts.storage().forget();
+        parts.csi().assign(Map.of());
         parts.memory().forget().ifPresent(nothing -> {
             LOG.log(Level.WARNING, "this node was removed from its cluster: its tasks end");
             parts.applier()
@@ -251,6 +258,8 @@ final class ManagerConnection implements AgentSession.Owner {
         boolean complete = messages.getFirst().getType() == AssignmentsMessage.Type.COMPLETE;
         var generation = messages.getLast().getGeneration();
         parts.applier().offer(new AssignmentApplier.Target(next.get(), generation, acknowledgement, complete));
+        parts.storage().assign(next.get().works());
+        parts.csi().assign(next.get().csiWorks());
         if (complete) {
             parts.resend().accept(next.get());
         }

@@ -7,6 +7,7 @@ import dev.muster.api.AttachContainersRequest;
 import dev.muster.api.AttachContainersResponse;
 import dev.muster.api.CallAnnouncement;
 import dev.muster.api.CallFrame;
+import dev.muster.api.CsiReport;
 import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.ExecGrpc;
 import dev.muster.api.ExecInput;
@@ -18,6 +19,8 @@ import dev.muster.api.LogBrokerGrpc;
 import dev.muster.api.NodeChannelGrpc;
 import dev.muster.api.PublishRequest;
 import dev.muster.api.PublishResponse;
+import dev.muster.api.ReportCsiWorkRequest;
+import dev.muster.api.ReportStorageWorkRequest;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.SubscriptionMessage;
@@ -78,6 +81,15 @@ final class ManagerLink implements AutoCloseable {
 
     AttachContainersResponse attachContainers(AttachContainersRequest request, Duration timeout) {
         return call(() -> dispatcher(timeout).attachContainers(request));
+    }
+
+    void reportStorageWork(ReportStorageWorkRequest request, Duration timeout) {
+        call(() -> dispatcher(timeout).reportStorageWork(request));
+    }
+
+    void reportCsiWork(String sessionId, CsiReport report, Duration timeout) {
+        var request = ReportCsiWorkRequest.newBuilder().setSessionId(sessionId).setReport(report);
+        call(() -> dispatcher(timeout).reportCsiWork(request.build()));
     }
 
     void updateNodeDescription(UpdateNodeDescriptionRequest request, Duration timeout) {

@@ -74,7 +74,7 @@ final class VolumeAnswers {
     private static NodeVolume describe(Volume volume, Set<String> tasks, boolean size) {
         var described = NodeVolume.newBuilder()
                 .setName(volume.name())
-                .setDriver(Volume.DRIVER)
+                .setDriver(volume.driver())
                 .putAllOptions(volume.options())
                 .putAllLabels(volume.labels())
                 .setCreatedAt(Timestamps.of(volume.createdAt()))

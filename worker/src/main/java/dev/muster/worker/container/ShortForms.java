@@ -5,6 +5,7 @@ import dev.muster.api.ContainerSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.Privileges;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.container.MountRules;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ final class ShortForms {
         var overridable = new ArrayList<Mount>();
         spec.getVolumesFromList().forEach(from -> overridable.addAll(borrowed(from, mountsOf)));
         for (var text : spec.getBindsList()) {
-            var mount = bind(text);
+            var mount = withDriver(bind(text), spec.getVolumeDriver());
             if (mount.getSource().isEmpty()) {
                 overridable.add(mount);
             } else {
@@ -126,5 +127,15 @@ final class ShortForms {
                 throw ContainerFailure.invalid("invalid --security-opt " + written
                         + ": use no-new-privileges, apparmor=unconfined, seccomp=unconfined or seccomp=PROFILE");
         }
+    }
+
+    /** Gives a volume the driver of {@code --volume-driver}. */
+    static Mount withDriver(Mount mount, String driver) {
+        if (mount.getType() != Mount.Type.VOLUME || MountRules.isLocal(driver)) {
+            return mount;
+        }
+        var named = mount.toBuilder();
+        named.getVolumeBuilder().getDriverBuilder().setName(driver);
+        return named.build();
     }
 }

@@ -39,9 +39,7 @@ final class StandaloneRules {
         require(
                 !spec.getAutoRemove() || policy.isEmpty() || policy.equals("no"),
                 "a container that is removed at its end (--rm) cannot have a restart policy");
-        require(
-                spec.getVolumeDriver().matches("local|"),
-                "--volume-driver " + spec.getVolumeDriver() + ": there is only the driver local");
+
         limits(spec.getLimits());
         KernelSettingsRules.problem(spec).ifPresent(problem -> require(false, problem));
         HealthTests.problem(spec.getContainer().getHealthcheck()).ifPresent(problem -> require(false, problem));

@@ -21,9 +21,11 @@ import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.ImageHandle;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.ContainerEvents;
+import dev.muster.worker.task.HeldContainer;
 import dev.muster.worker.task.StandaloneSteps;
 import dev.muster.worker.task.TaskNames;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -147,7 +149,12 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
                 Timestamps.instant(now.getStartedAt()), node.clock().instant());
         return HealthCheck.of(now.getContainer().getHealthcheck())
                 .map(check -> node.health()
-                        .watch(check, since.abs(), false, plan -> node.runtime().exec(id(), plan), listener));
+                        .watch(
+                                check,
+                                since.abs(),
+                                false,
+                                new HeldContainer(node, id(), List.copyOf(steps().volumes())),
+                                listener));
     }
 
     /** Waits for the end of the run, however long that takes. */

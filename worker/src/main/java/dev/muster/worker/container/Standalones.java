@@ -115,6 +115,11 @@ public final class Standalones implements AutoCloseable {
         var work = new StandaloneWork(parts, made.build());
         spec.getNetworksList().forEach(work.networks()::check);
         made.setContainer(work.steps().completed(image, spec.getKernel()));
+        for (int i = container.getMountsCount(); i < made.getContainer().getMountsCount(); i++) {
+            // The image's volumes.
+            made.getContainerBuilder()
+                    .setMounts(i, ShortForms.withDriver(made.getContainer().getMounts(i), spec.getVolumeDriver()));
+        }
         var one = new Standalone(parts, this, made.build());
         claim(spec.getName());
         try (var _ = one.lockExisting()) {

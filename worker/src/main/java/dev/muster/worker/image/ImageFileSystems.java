@@ -10,7 +10,6 @@ import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.runtime.containerd.ContainerdClient;
 import dev.muster.worker.runtime.containerd.ImageRoots;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Mounts an image's file system for reading, to copy from it. */
@@ -27,6 +27,10 @@ final class ImageFileSystems {
     private static final String COPY_LIMIT = "30m";
 
     private static final int MAX_MESSAGE_BYTES = 4 << 10;
+
+    /** What cp says on a file system that has no permissions, such as rclone's. The content is complete. */
+    private static final Pattern NO_PERMISSIONS =
+            Pattern.compile("cp: preserving permissions for .*: (Input/output error|Operation not supported)");
 
     private static final String KEY_PREFIX = "muster-copy-";
 
@@ -108,6 +112,8 @@ final class ImageFileSystems {
             }
         }
         Process cp = new ProcessBuilder(
+                        "env",
+                        "LC_ALL=C",
                         "timeout",
                         COPY_LIMIT,
                         "cp",
@@ -117,13 +123,24 @@ final class ImageFileSystems {
                         destination.toString())
                 .redirectErrorStream(true)
                 .start();
-        String words;
-        try (InputStream output = cp.getInputStream()) {
-            words = new String(output.readNBytes(MAX_MESSAGE_BYTES), StandardCharsets.UTF_8);
+        var words = new StringBuilder();
+        boolean withoutPermissions = false;
+        try (var output = cp.inputReader(StandardCharsets.UTF_8)) {
+            for (var line = output.readLine(); line != null; line = output.readLine()) {
+                if (NO_PERMISSIONS.matcher(line).matches()) {
+                    withoutPermissions = true;
+                } else if (words.length() < MAX_MESSAGE_BYTES) {
+                    words.append(line).append('\n');
+                }
+            }
         }
         try {
-            if (cp.waitFor() != 0) {
-                throw new IOException(words.isBlank() ? "it takes longer than " + COPY_LIMIT : words.strip());
+            int code = cp.waitFor();
+            if (code != 0 && !(code == 1 && withoutPermissions && words.isEmpty())) {
+                throw new IOException(
+                        words.isEmpty()
+                                ? "it takes longer than " + COPY_LIMIT
+                                : words.toString().strip());
             }
         } catch (InterruptedException e) {
             cp.destroyForcibly();

@@ -7,6 +7,7 @@ import dev.muster.api.LogSettings;
 import dev.muster.api.Ulimit;
 import dev.muster.net.plan.AddressPool;
 import dev.muster.worker.mount.IdRange;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,12 +16,18 @@ import java.util.Optional;
  *
  * @param ids those of the containers' users; empty: they are the host's users
  * @param addressPools the subnets for bridge networks; empty: private ones
+ * @param pluginDirs where volume plugins are found
  */
 public record ContainerDefaults(
-        Driver logDriver, List<Ulimit> ulimits, DnsConfig dns, Optional<IdRange> ids, List<AddressPool> addressPools) {
+        Driver logDriver,
+        List<Ulimit> ulimits,
+        DnsConfig dns,
+        Optional<IdRange> ids,
+        List<AddressPool> addressPools,
+        List<Path> pluginDirs) {
 
     public ContainerDefaults(Driver logDriver, List<Ulimit> ulimits, DnsConfig dns) {
-        this(logDriver, ulimits, dns, Optional.empty(), List.of());
+        this(logDriver, ulimits, dns, Optional.empty(), List.of(), List.of());
     }
 
     public ContainerDefaults {

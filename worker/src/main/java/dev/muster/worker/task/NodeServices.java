@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.image.ImageService;
@@ -34,6 +35,7 @@ public record NodeServices(
         TaskNetworks networks,
         SecretMounts secrets,
         LocalVolumes volumes,
+        CsiNode csi,
         HealthMonitor health,
         TaskDirectories directories,
         Journal journal,

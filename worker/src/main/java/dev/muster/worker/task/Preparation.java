@@ -203,7 +203,9 @@ final class Preparation {
                                 expanded,
                                 handle));
         var effective = effective(node.defaults().limited(expanded), handle);
-        mounts = new TaskMounts(node).resolve(taskId, effective, handle);
+        var all = new ArrayList<>(new TaskMounts(node).resolve(taskId, ClusterMounts.others(effective), handle));
+        all.addAll(ClusterMounts.resolve(node.csi(), assigned, effective));
+        mounts = all;
         image = handle;
         spec = effective;
     }

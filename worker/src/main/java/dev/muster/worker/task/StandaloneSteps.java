@@ -55,7 +55,7 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
     public void start() {
         var id = TaskNames.containerId(assigned.id());
         try {
-            var _ = node.gate().pass(() -> node.runtime().start(id));
+            var _ = new HeldContainer(node, id, List.copyOf(volumes())).start();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RuntimeFailure(

@@ -246,7 +246,7 @@ final class TaskController {
 
     private void startContainer() throws InterruptedException {
         long begun = node.nanoClock().getAsLong();
-        int pid = node.gate().pass(() -> node.runtime().start(containerId));
+        int pid = new HeldContainer(node, taskId, spec).start();
         startedNanos = node.nanoClock().getAsLong();
         node.startTimes().started(startedNanos - begun);
         node.directories().noteStart(taskId, node.clock().instant());
@@ -333,7 +333,7 @@ final class TaskController {
                         check.get(),
                         since.isNegative() ? Duration.ZERO : since,
                         healthy,
-                        plan -> node.runtime().exec(containerId, plan),
+                        new HeldContainer(node, taskId, spec),
                         state -> {
                             events().health(state);
                             progress.healthChanged(state.phase());
@@ -347,7 +347,7 @@ final class TaskController {
     private void failed(TaskStep step, RuntimeException thrown) throws InterruptedException {
         var failure = TaskFailure.of(thrown);
         long now = node.nanoClock().getAsLong();
-        if (failingSinceNanos.isEmpty()) {
+        if (failingSinceNanos.isEmpty() || failure.waits()) {
             failingSinceNanos = Optional.of(now);
         }
         var remaining = TIMEOUT.minusNanos(now - failingSinceNanos.get());

@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.net.OverlayException;
+import dev.muster.worker.csi.CsiFailure;
 import dev.muster.worker.image.ImageFailure;
 import dev.muster.worker.journal.JournalFailure;
 import dev.muster.worker.log.LogFailure;
@@ -44,6 +45,11 @@ public final class TaskFailure extends RuntimeException {
         return temporary;
     }
 
+    /** True if the task waits for the cluster, so that another node would do no better. */
+    boolean waits() {
+        return getCause() instanceof CsiFailure csi && csi.waits();
+    }
+
     /** The minimum wait before a retry, if a registry has asked for a pause; otherwise zero. */
     Duration notBefore() {
         return notBefore;
@@ -58,6 +64,7 @@ public final class TaskFailure extends RuntimeException {
             case ImageFailure image -> new TaskFailure(message, image.temporary(), image);
             case OverlayException overlay -> new TaskFailure(message, overlay.temporary(), overlay);
             case VolumeFailure volume -> new TaskFailure(message, volume.temporary(), volume);
+            case CsiFailure csi -> new TaskFailure(message, true, csi);
             case LogFailure log -> new TaskFailure(message, log.temporary(), log);
             case TemplateFailure template -> new TaskFailure(message, false, template);
             case MountFailure mount -> new TaskFailure(message, true, mount);

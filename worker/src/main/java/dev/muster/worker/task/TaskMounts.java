@@ -1,8 +1,11 @@
 package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.Driver;
 import dev.muster.api.Mount;
+import dev.muster.api.VolumeOptions;
 import dev.muster.api.container.DockerDirectory;
+import dev.muster.api.container.MountRules;
 import dev.muster.worker.image.ImageService;
 import dev.muster.worker.mount.BlockingCalls;
 import dev.muster.worker.mount.HeldPath;
@@ -19,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -77,8 +79,7 @@ final class TaskMounts {
                         mount.getTmpfs().getOptionsList(),
                         mount.getReadOnly());
             case NPIPE -> throw TaskFailure.fatal("mounts of type npipe are for Windows: " + mount.getTarget());
-            case CLUSTER ->
-                throw TaskFailure.fatal("cluster volumes (CSI) are not supported yet: " + mount.getSource());
+            case CLUSTER -> throw TaskFailure.fatal("only services can mount cluster volumes: " + mount.getSource());
             case IMAGE -> throw TaskFailure.fatal("mounts of type image are not supported yet: " + mount.getSource());
             case UNRECOGNIZED -> throw TaskFailure.fatal("unknown type of mount for " + mount.getTarget());
         };
@@ -120,7 +121,7 @@ final class TaskMounts {
     private ContainerMount volume(String taskId, Mount mount, ImageHandle image) {
         var options = mount.getVolume();
         var request = mount.getSource().isEmpty()
-                ? anonymous(taskId, mount.getTarget(), options.getLabelsMap())
+                ? anonymous(taskId, mount.getTarget(), options)
                 : new VolumeRequest(
                         mount.getSource(),
                         options.getDriver().getName(),
@@ -160,8 +161,15 @@ final class TaskMounts {
         }
     }
 
-    private static VolumeRequest anonymous(String taskId, String target, Map<String, String> labels) {
-        return new VolumeRequest(TaskNames.anonymousVolume(taskId, target), "", Map.of(), labels, true);
+    private static VolumeRequest anonymous(String taskId, String target, VolumeOptions options) {
+        var driver =
+                MountRules.isLocal(options.getDriver().getName()) ? Driver.getDefaultInstance() : options.getDriver();
+        return new VolumeRequest(
+                TaskNames.anonymousVolume(taskId, target),
+                driver.getName(),
+                driver.getOptionsMap(),
+                options.getLabelsMap(),
+                true);
     }
 
     private VolumeFiller filler(ImageHandle image, String target) {

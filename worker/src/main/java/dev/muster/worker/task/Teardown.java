@@ -91,6 +91,7 @@ final class Teardown {
         node.secrets().unmount(taskId);
         node.directories().memory().free(taskId);
         node.volumes().release(taskId, false);
+        node.csi().release(taskId);
     }
 
     /** Removes everything except named volumes. */
@@ -101,6 +102,7 @@ final class Teardown {
         node.networks().detach(taskId);
         node.secrets().unmount(taskId);
         node.volumes().release(taskId, true);
+        node.csi().release(taskId);
         node.logs().remove(containerId);
         node.directories().delete(taskId);
         node.journal().deleteStatus(taskId);

@@ -67,10 +67,7 @@ final class KeptVolumes {
             return before != null && before.madeAt().equals(madeAt)
                     ? Optional.of(before)
                     : VolumeFile.read(directory)
-                            .map(volume -> new Known(
-                                    madeAt,
-                                    !volume.anonymous()
-                                            && MountOptions.of(volume.options()).isEmpty()));
+                            .map(volume -> new Known(madeAt, !volume.anonymous() && volume.onThisDisk()));
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException | VolumeFailure _) {

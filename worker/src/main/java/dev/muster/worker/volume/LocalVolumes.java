@@ -1,6 +1,7 @@
 package dev.muster.worker.volume;
 
 import dev.muster.worker.event.HostEvents;
+import dev.muster.worker.lock.StateLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,10 @@ public final class LocalVolumes {
     private final InstantSource clock;
     private final VolumeMounts mounts;
     private final KeptVolumes kept;
+    private final VolumePlugins plugins;
+    private final PluginVolumes external;
     private final HostEvents events;
+    private final VolumeHolds holds = new VolumeHolds();
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
 
     /**
@@ -50,20 +54,27 @@ public final class LocalVolumes {
         }
     }
 
-    private LocalVolumes(Path root, InstantSource clock, VolumeMounts mounts, HostEvents events) {
+    private LocalVolumes(Path root, InstantSource clock, VolumePlugins plugins, HostEvents events) throws IOException {
         this.events = events;
         this.root = root;
         this.clock = clock;
-        this.mounts = mounts;
+        this.mounts = new VolumeMounts();
+        this.plugins = plugins;
+        this.external = new PluginVolumes(root, plugins);
         this.kept = new KeptVolumes(root);
     }
 
-    /** Makes the directory if it is missing. */
+    /** For a node without plugins. */
     public static LocalVolumes open(Path root, InstantSource clock, HostEvents events) {
+        return open(root, clock, events, new VolumePlugins(List.of(), VolumePlugins.TIMEOUT));
+    }
+
+    /** Makes the directory if it is missing. */
+    public static LocalVolumes open(Path root, InstantSource clock, HostEvents events, VolumePlugins plugins) {
         try {
             Files.createDirectories(
                     root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x---")));
-            return new LocalVolumes(root.toRealPath(), clock, new VolumeMounts(), events);
+            return new LocalVolumes(root.toRealPath(), clock, plugins, events);
         } catch (IOException e) {
             throw io("could not make the directory for volumes " + root, e);
         }
@@ -83,16 +94,8 @@ public final class LocalVolumes {
         var directory = root.resolve(request.name());
         var present = VolumeFile.read(directory);
         if (present.isPresent()) {
-            var found = present.get();
-            if (!request.options().isEmpty() && !request.options().equals(found.options())) {
-                throw new VolumeFailure(
-                        VolumeFailure.Kind.INVALID,
-                        "volume " + request.name() + " exists with other options: it has "
-                                + MountOptions.withoutPasswords(found.options())
-                                + ", but the request has " + MountOptions.withoutPasswords(request.options())
-                                + ". Remove it, or choose another name");
-            }
-            return found;
+            request.requireMatch(present.get());
+            return present.get();
         }
         var volume = new Volume(
                 request.name(),
@@ -100,16 +103,32 @@ public final class LocalVolumes {
                 request.labels(),
                 clock.instant(),
                 request.anonymous(),
-                directory.resolve(CONTENT));
+                directory.resolve(CONTENT),
+                request.driver().isEmpty() ? Volume.DRIVER : request.driver());
+        if (volume.ofPlugin()) {
+            external.create(volume);
+        }
         try {
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx-----x")));
             makeContent(volume.mountpoint());
+            limitNew(volume);
             VolumeFile.write(directory, volume);
             events.volume("create", volume.name());
             return volume;
         } catch (IOException e) {
             throw io("could not make volume " + request.name(), e);
+        }
+    }
+
+    private void limitNew(Volume volume) throws IOException {
+        try {
+            SizeLimits.enforce(volume);
+        } catch (VolumeFailure e) {
+            if (isEmpty(volume.mountpoint())) {
+                FileTrees.delete(root.resolve(volume.name()));
+            }
+            throw e;
         }
     }
 
@@ -125,12 +144,21 @@ public final class LocalVolumes {
     public Volume use(String user, VolumeRequest request, VolumeFiller filler) {
         try (var slot = lock(request.name())) {
             var volume = createLocked(request);
+            if (slot.users.isEmpty()) {
+                // The content may have been moved or restored since its last use.
+                SizeLimits.enforce(volume);
+            }
             slot.users.add(user);
+            if (volume.ofPlugin()) {
+                var mounted = external.mount(volume, user, filler);
+                events.volume("mount", volume.name());
+                return mounted;
+            }
             var options = MountOptions.of(volume.options());
             if (options.isPresent()) {
                 mounts.mount(volume, options.get(), () -> unmountUnused(volume));
             }
-            fill(volume, options.isPresent(), filler);
+            fill(volume, !volume.options().isEmpty(), filler);
             events.volume("mount", volume.name());
             return volume;
         }
@@ -144,13 +172,13 @@ public final class LocalVolumes {
         }
     }
 
-    private void fill(Volume volume, boolean mounted, VolumeFiller filler) {
+    private void fill(Volume volume, boolean inPlace, VolumeFiller filler) {
         var content = volume.mountpoint();
         try {
             if (!isEmpty(content)) {
                 return;
             }
-            if (mounted) {
+            if (inPlace) {
                 filler.fill(content);
                 return;
             }
@@ -180,6 +208,11 @@ public final class LocalVolumes {
      * removed if that is requested.
      */
     public void release(String user, boolean removeAnonymous) {
+        for (var use : external.of(user)) {
+            try (var _ = lock(use.volume())) {
+                external.release(use);
+            }
+        }
         for (var entry : slots.entrySet()) {
             var slot = entry.getValue();
             if (!slot.users.contains(user)) {
@@ -203,6 +236,9 @@ public final class LocalVolumes {
         mounts.unmount(volume.get());
         events.volume("unmount", name);
         if (removeAnonymous && volume.get().anonymous()) {
+            if (volume.get().ofPlugin()) {
+                external.remove(volume.get(), true);
+            }
             delete(directory);
             // No other user ever uses this name.
             slots.remove(name);
@@ -212,7 +248,7 @@ public final class LocalVolumes {
     /**
      * Removes a volume and its content.
      *
-     * @param force whether to ignore a missing volume
+     * @param force whether to ignore a missing volume, and the failure of a plugin
      */
     public void remove(String name, boolean force) {
         // Check first, so that arbitrary names do not get slots.
@@ -230,6 +266,9 @@ public final class LocalVolumes {
                 throw VolumeFailure.inUse(name, slot.users);
             }
             mounts.unmount(volume.get());
+            if (volume.get().ofPlugin()) {
+                external.remove(volume.get(), force);
+            }
             delete(root.resolve(name));
             slots.remove(name);
         }
@@ -272,6 +311,31 @@ public final class LocalVolumes {
     /** The names of the volumes whose content exists only on this host and is not about to be removed. */
     public List<String> kept() {
         return kept.names();
+    }
+
+    public VolumePlugins plugins() {
+        return plugins;
+    }
+
+    /** Looks which plugins run, and repeats the unmounts that they have not answered. Waits for no plugin. */
+    void tendPlugins() {
+        plugins.probe();
+        for (var use : external.takeOverdue()) {
+            Thread.ofVirtual().name("unmount-" + use.volume()).start(() -> {
+                try (var _ = lock(use.volume())) {
+                    external.retry(use);
+                }
+            });
+        }
+    }
+
+    public VolumeHolds holds() {
+        return holds;
+    }
+
+    /** Keeps all other calls from the volume's directory, so that the caller's thread can rename it. */
+    public StateLock.Held exclusive(String name) {
+        return lock(name)::close;
     }
 
     /** Users of a volume. */

@@ -63,13 +63,13 @@ public final class NodeVolumes {
         volumes.remove(name, force);
     }
 
-    /** Removes all unused volumes that {@code which} accepts. */
+    /** Removes all unused volumes that {@code which} accepts, except those of plugins: other nodes may use their data. */
     public Pruned prune(Predicate<Volume> which) {
         var users = users();
         var names = new TreeSet<String>();
         long bytes = 0;
         for (var volume : volumes.list()) {
-            if (users.containsKey(volume.name()) || !which.test(volume)) {
+            if (users.containsKey(volume.name()) || volume.ofPlugin() || !which.test(volume)) {
                 continue;
             }
             long size = size(volume);
@@ -89,6 +89,6 @@ public final class NodeVolumes {
 
     /** The size in bytes; -1 if the content is not on this disk, or has too many files to count. */
     public static long size(Volume volume) {
-        return volume.options().isEmpty() ? FileTrees.bytes(volume.mountpoint()) : -1;
+        return volume.onThisDisk() ? FileTrees.bytes(volume.mountpoint()) : -1;
     }
 }

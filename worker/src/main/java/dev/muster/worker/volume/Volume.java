@@ -1,5 +1,6 @@
 package dev.muster.worker.volume;
 
+import dev.muster.api.container.MountRules;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
 /**
  * A volume of this node.
  *
- * @param options the options of the local driver: type, o, device
+ * @param options those of its driver; the local one has type, o, device and size
  * @param anonymous removed with the task that it was made for
  * @param mountpoint where its content is on this host
  */
@@ -18,7 +19,8 @@ public record Volume(
         Map<String, String> labels,
         Instant createdAt,
         boolean anonymous,
-        Path mountpoint) {
+        Path mountpoint,
+        String driver) {
     public static final String DRIVER = "local";
 
     /** The label of a volume that a user has created without a name. */
@@ -32,5 +34,29 @@ public record Volume(
     public Volume {
         options = new TreeMap<>(options);
         labels = new TreeMap<>(labels);
+    }
+
+    /** A volume of the local driver. */
+    public Volume(
+            String name,
+            Map<String, String> options,
+            Map<String, String> labels,
+            Instant createdAt,
+            boolean anonymous,
+            Path mountpoint) {
+        this(name, options, labels, createdAt, anonymous, mountpoint, DRIVER);
+    }
+
+    public boolean ofPlugin() {
+        return !driver.equals(DRIVER);
+    }
+
+    /** Whether its content is in this node's directory, and not mounted from elsewhere. */
+    public boolean onThisDisk() {
+        return MountRules.isOnNodeDisk(driver, options);
+    }
+
+    Volume at(Path path) {
+        return new Volume(name, options, labels, createdAt, anonymous, path, driver);
     }
 }

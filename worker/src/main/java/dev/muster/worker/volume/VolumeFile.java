@@ -35,7 +35,8 @@ final class VolumeFile {
                     map(root.path("labels")),
                     Instant.parse(root.path("createdAt").asText()),
                     root.path("anonymous").asBoolean(),
-                    directory.resolve("_data")));
+                    PluginVolumes.mountpoint(directory).orElse(directory.resolve("_data")),
+                    root.path("driver").asText(Volume.DRIVER)));
         } catch (NoSuchFileException | NotDirectoryException e) {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
@@ -49,15 +50,24 @@ final class VolumeFile {
 
     static void write(Path directory, Volume volume) throws IOException {
         var root = JSON.createObjectNode();
-        root.put("driver", Volume.DRIVER);
+        root.put("driver", volume.driver());
         root.put("createdAt", volume.createdAt().toString());
         root.put("anonymous", volume.anonymous());
         root.set("options", JSON.valueToTree(volume.options()));
         root.set("labels", JSON.valueToTree(volume.labels()));
         var beside = directory.resolve(NAME + ".new");
         Files.write(beside, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
+        // An anonymous volume does not outlive a power loss for long, and its container's start would wait for the
+        // disk.
+        if (!volume.anonymous()) {
+            FileTrees.sync(beside);
+        }
         Files.move(
                 beside, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        if (!volume.anonymous()) {
+            FileTrees.sync(directory);
+            FileTrees.sync(directory.resolve(".."));
+        }
     }
 
     private static Map<String, String> map(JsonNode node) {

@@ -6,22 +6,37 @@ import java.util.Map;
 /**
  * A request for a volume, which is created if it is missing.
  *
- * @param driver empty or "local"
+ * @param driver empty: that of the existing volume, or else the local one
  * @param options the driver's options; empty: the options of the existing volume, if there is one
  */
 public record VolumeRequest(
         String name, String driver, Map<String, String> options, Map<String, String> labels, boolean anonymous) {
-    /** Throws {@link VolumeFailure} if the request is invalid or not supported. */
+    /** Throws {@link VolumeFailure} if the request is invalid. */
     public VolumeRequest {
         options = Map.copyOf(options);
         labels = Map.copyOf(labels);
-        MountRules.problemOfVolume(name, options).ifPresent(problem -> {
+        driver = driver.replaceFirst(":latest$", "");
+        MountRules.problemOfVolume(name, driver, options).ifPresent(problem -> {
             throw new VolumeFailure(VolumeFailure.Kind.INVALID, problem);
         });
-        if (!driver.isEmpty() && !driver.equals(Volume.DRIVER)) {
-            throw new VolumeFailure(
-                    VolumeFailure.Kind.UNSUPPORTED,
-                    "volume driver \"" + driver + "\" of volume " + name + " is not supported yet: only local is");
+    }
+
+    /** Throws {@link VolumeFailure} if the existing volume has another driver or other options. */
+    void requireMatch(Volume found) {
+        String difference;
+        if (!driver.isEmpty() && !driver.equals(found.driver())) {
+            difference = "the driver " + found.driver() + ", but the request names " + driver;
+        } else if (options.isEmpty() || options.equals(found.options())) {
+            return;
+        } else if (found.ofPlugin()) {
+            // Any option of a plugin may be a secret.
+            difference = "other options";
+        } else {
+            difference = "other options: it has " + MountOptions.withoutPasswords(found.options())
+                    + ", but the request has " + MountOptions.withoutPasswords(options);
         }
+        throw new VolumeFailure(
+                VolumeFailure.Kind.INVALID,
+                "volume " + name + " exists with " + difference + ". Remove it, or choose another name");
     }
 }

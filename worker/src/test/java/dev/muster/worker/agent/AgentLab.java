@@ -20,6 +20,8 @@ import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeRole;
 import dev.muster.api.Peer;
 import dev.muster.api.TaskState;
+import dev.muster.worker.storage.StorageExecutor;
+import dev.muster.worker.storage.StorageLayout;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskLab;
 import dev.muster.worker.task.TaskNames;
@@ -116,6 +118,7 @@ final class AgentLab implements AutoCloseable {
                         .findFirst(),
                 new NodeVolumes(
                         lab.services.volumes(), () -> agent.controllers().volumeUsers()),
+                new StorageExecutor(new StorageLayout(lab.services.volumes().root())),
                 new Random(1));
         agent.start();
     }

@@ -17,6 +17,7 @@ import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStatus;
 import dev.muster.net.OverlayTables;
+import dev.muster.worker.csi.CsiNode;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.health.HealthMonitor;
 import dev.muster.worker.journal.Journal;
@@ -80,6 +81,7 @@ public final class TaskLab implements AutoCloseable {
                 networks,
                 secrets,
                 volumes,
+                new CsiNode(directory.resolve("csi"), directory.resolve("csi-run")),
                 health,
                 directories,
                 journal,

@@ -235,9 +235,9 @@ class LocalVolumesTest {
     @Test
     void refusesWhatCannotWorkWithTheReason() {
         assertThatThrownBy(() -> named("a/b", Map.of())).hasMessageContaining("includes invalid characters");
-        assertThatThrownBy(() -> new VolumeRequest("db", "rexray", Map.of(), Map.of(), false))
-                .hasMessageContaining("\"rexray\" of volume db is not supported yet");
-        assertThatThrownBy(() -> named("db", Map.of("size", "1g"))).hasMessageContaining("invalid option: \"size\"");
+        assertThatThrownBy(() -> volumes.create(new VolumeRequest("db", "rexray", Map.of(), Map.of(), false)))
+                .hasMessageContaining("volume plugin \"rexray\" not found");
+        assertThatThrownBy(() -> named("db", Map.of("size", "much"))).hasMessageContaining("invalid size \"much\"");
         assertThatThrownBy(() -> named("db", Map.of("type", "tmpfs")))
                 .hasMessage("create db: missing required option: \"device\"");
         assertThatThrownBy(() -> volumes.use(

@@ -6,6 +6,8 @@ import dev.muster.api.Mount;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.task.NodeServices;
+import dev.muster.worker.volume.Volume;
+import java.nio.file.Path;
 
 /** A container's mounts as users see them. */
 final class MountPoints {
@@ -27,13 +29,15 @@ final class MountPoints {
                         .put("Destination", mount.getTarget())
                         .put("Mode", "");
             } else {
-                var source = node.volumes()
-                        .inspect(volume)
-                        .map(found -> found.mountpoint().toString());
+                var found = node.volumes().inspect(volume);
                 one.put("Name", volume)
-                        .put("Source", source.orElse(""))
+                        .put(
+                                "Source",
+                                found.map(Volume::mountpoint)
+                                        .map(Path::toString)
+                                        .orElse(""))
                         .put("Destination", mount.getTarget())
-                        .put("Driver", "local")
+                        .put("Driver", found.map(Volume::driver).orElse(Volume.DRIVER))
                         .put("Mode", "z");
             }
             var propagation = mount.getBind().getPropagation();

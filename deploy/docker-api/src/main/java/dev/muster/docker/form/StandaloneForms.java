@@ -51,8 +51,7 @@ public final class StandaloneForms {
             Map.entry("MaskedPaths", "MaskedPaths"),
             Map.entry("ReadonlyPaths", "ReadonlyPaths"),
             Map.entry("Runtime=runc", "--runtime"),
-            Map.entry("StorageOpt", "--storage-opt"),
-            Map.entry("VolumeDriver=local", "--volume-driver")));
+            Map.entry("StorageOpt", "--storage-opt")));
 
     /** {@code NAME:ADDRESS} in JSON; a line of /etc/hosts with one name in the spec. */
     private static final Codec<String> EXTRA_HOST = Codec.of(
@@ -126,7 +125,7 @@ public final class StandaloneForms {
             .output("PortBindings", StandaloneForms::portBindings)
             .some("RestartPolicy", "restart", RESTART)
             .always("AutoRemove")
-            .output("VolumeDriver", "")
+            .always("VolumeDriver")
             .always("PublishAllPorts")
             .orNull("VolumesFrom", "volumes_from")
             .some("Tmpfs")

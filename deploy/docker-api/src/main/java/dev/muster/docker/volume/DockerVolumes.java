@@ -2,15 +2,25 @@ package dev.muster.docker.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.ClusterVolume;
+import dev.muster.api.ClusterVolumeCalls;
+import dev.muster.api.CreateClusterVolumeRequest;
 import dev.muster.api.Filter;
+import dev.muster.api.ListClusterVolumesRequest;
+import dev.muster.api.RemoveClusterVolumeRequest;
+import dev.muster.api.UpdateClusterVolumeRequest;
 import dev.muster.docker.request.DockerJson;
 import dev.muster.docker.request.DockerRequest;
 import dev.muster.docker.request.DockerRouter;
 import dev.muster.docker.request.Pruning;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Router;
+import dev.muster.manager.control.Control;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.gate.Calls;
 import dev.muster.rpc.ObjectType;
 import dev.muster.rpc.Recorded;
+import dev.muster.rpc.RpcFailure;
 import dev.muster.rpc.Rule;
 import dev.muster.rpc.UserRole;
 import dev.muster.worker.volume.NodeVolumes;
@@ -18,20 +28,27 @@ import dev.muster.worker.volume.Volume;
 import dev.muster.worker.volume.VolumeFailure;
 import dev.muster.worker.volume.VolumeRequest;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The volumes of this node: {@code docker volume}.
+ * The volumes of this node and, on a manager, the cluster volumes: {@code docker volume}. A name means the node's volume first.
  *
  * @param random generates names for anonymous volumes; this class synchronizes the calls
+ * @param control throws the error for the caller while this node is not a manager
  */
-public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGenerator random) {
+public record DockerVolumes(
+        NodeVolumes volumes, InstantSource clock, RandomGenerator random, Supplier<Control> control) {
 
     /** In older API versions, pruning removes named volumes too. */
     private static final String ONLY_ANONYMOUS_SINCE = "1.42";
@@ -50,28 +67,95 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
                         this::create)
                 .add("POST", "/volumes/prune", changing("PruneVolume"), this::prune)
                 .get("/volumes/{id}", Rule.view(ObjectType.VOLUME), this::inspect)
+                .add("PUT", "/volumes/{id}", ClusterVolumeCalls.update().rule(), this::update)
                 .add("DELETE", "/volumes/{id}", changing("RemoveVolume"), this::remove);
     }
 
     private JsonNode list(DockerRequest request) {
         var filter = VolumeFilter.of(request.filters(), volumes.users().keySet());
         ObjectNode body = DockerJson.object();
-        volumes.list().stream().filter(filter).map(VolumeJson::of).forEach(body.putArray("Volumes")::add);
-        return body.set("Warnings", DockerJson.array());
+        var listed = body.putArray("Volumes");
+        var warnings = body.putArray("Warnings");
+        volumes.list().stream().filter(filter).map(VolumeJson::of).forEach(listed::add);
+        try {
+            for (var volume : clusterVolumes(request)) {
+                var spec = volume.getSpec();
+                var used = volume.getAttachmentsCount() > 0 ? Set.of(volume.getId()) : Set.<String>of();
+                var plain = new Volume(
+                        volume.getId(),
+                        Map.of(),
+                        spec.getAnnotations().getLabelsMap(),
+                        Instant.EPOCH,
+                        false,
+                        Path.of(""),
+                        spec.getDriver().getName());
+                if (VolumeFilter.of(request.filters(), used).test(plain)) {
+                    listed.add(ClusterVolumeJson.of(volume));
+                }
+            }
+        } catch (RpcFailure e) {
+            warnings.add("cluster volumes are not listed: " + e.text());
+        }
+        return body;
+    }
+
+    private Calls calls(DockerRequest request) {
+        return new Calls(control.get(), request.exchange().caller());
+    }
+
+    /** None while this node is not a manager. */
+    private List<ClusterVolume> clusterVolumes(DockerRequest request) {
+        try {
+            if (!control.get().clusterVolumes().any()) {
+                return List.of();
+            }
+        } catch (ControlFailure _) {
+            return List.of();
+        }
+        return calls(request)
+                .call(ClusterVolumeCalls.list(), ListClusterVolumesRequest.getDefaultInstance())
+                .getVolumesList();
+    }
+
+    private Optional<ClusterVolume> clusterVolume(DockerRequest request) {
+        return clusterVolumes(request).stream()
+                .filter(volume -> volume.getId().equals(request.id()))
+                .findFirst();
+    }
+
+    /** Only the availability can change, so the version that the client has read does not matter. */
+    private void update(DockerRequest request) throws IOException {
+        var update = UpdateClusterVolumeRequest.newBuilder()
+                .setName(request.id())
+                .setAvailability(ClusterVolumeJson.availability(request.body().path("Spec")));
+        calls(request).call(ClusterVolumeCalls.update(), update.build());
+        request.exchange().respond(200);
     }
 
     private JsonNode inspect(DockerRequest request) {
-        return VolumeJson.of(volumes.inspect(request.id())
-                .orElseThrow(() -> new HttpFailure(404, "get " + request.id() + ": no such volume")));
+        return volumes.inspect(request.id())
+                .map(VolumeJson::of)
+                .or(() -> clusterVolume(request).map(ClusterVolumeJson::of))
+                .orElseThrow(() -> new HttpFailure(404, "get " + request.id() + ": no such volume"));
     }
 
     private void create(DockerRequest request) throws IOException {
         JsonNode body = request.body();
-        if (body.hasNonNull("ClusterVolumeSpec")) {
-            throw new HttpFailure(501, "cluster volumes (CSI) are not supported");
-        }
+
         Map<String, String> labels = texts(body, "Labels");
         String name = body.path("Name").asText("");
+        if (body.hasNonNull("ClusterVolumeSpec")) {
+            var spec = ClusterVolumeJson.read(body);
+            spec.getAnnotationsBuilder().setName(name).putAllLabels(labels);
+            var created = calls(request)
+                    .call(
+                            ClusterVolumeCalls.create(),
+                            CreateClusterVolumeRequest.newBuilder()
+                                    .setSpec(spec)
+                                    .build());
+            request.respond(201, ClusterVolumeJson.of(created.getVolume()));
+            return;
+        }
         if (name.isEmpty()) {
             name = name();
             labels.put(Volume.ANONYMOUS_LABEL, "");
@@ -89,7 +173,7 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
         return HexFormat.of().formatHex(bytes);
     }
 
-    private static Map<String, String> texts(JsonNode body, String field) {
+    static Map<String, String> texts(JsonNode body, String field) {
         Map<String, String> texts = new LinkedHashMap<>();
         JsonNode found = body.path(field);
         if (!found.isMissingNode() && !found.isNull() && !found.isObject()) {
@@ -101,7 +185,14 @@ public record DockerVolumes(NodeVolumes volumes, InstantSource clock, RandomGene
     }
 
     private void remove(DockerRequest request) throws IOException {
-        volumes.remove(request.id(), request.isOn("force"));
+        if (volumes.inspect(request.id()).isEmpty() && clusterVolume(request).isPresent()) {
+            var removal = RemoveClusterVolumeRequest.newBuilder()
+                    .setName(request.id())
+                    .setForce(request.isOn("force"));
+            calls(request).call(ClusterVolumeCalls.remove(), removal.build());
+        } else {
+            volumes.remove(request.id(), request.isOn("force"));
+        }
         request.exchange().respond(204);
     }
 

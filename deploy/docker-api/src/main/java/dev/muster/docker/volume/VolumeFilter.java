@@ -20,7 +20,7 @@ public final class VolumeFilter {
             all = all.and(
                     switch (filter.getKey()) {
                         case "name" -> volume -> values.stream().anyMatch(volume.name()::contains);
-                        case "driver" -> _ -> values.contains(Volume.DRIVER);
+                        case "driver" -> volume -> values.contains(volume.driver());
                         case "label" -> volume -> values.stream().allMatch(one -> Pruning.has(volume.labels(), one));
                         case "dangling" -> {
                             boolean unused = isTrue(filter);

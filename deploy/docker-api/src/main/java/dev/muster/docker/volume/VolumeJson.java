@@ -11,7 +11,7 @@ public final class VolumeJson {
     public static ObjectNode of(Volume volume) {
         ObjectNode json = DockerJson.object()
                 .put("Name", volume.name())
-                .put("Driver", Volume.DRIVER)
+                .put("Driver", volume.driver())
                 .put("Scope", "local")
                 .put("Mountpoint", volume.mountpoint().toString())
                 .put("CreatedAt", volume.createdAt().toString());

@@ -48,7 +48,7 @@ class CallAuditTest {
     /** The real declaration of a route whose handler needs a worker. */
     private static Route declared(String name) {
         var real = new Router(Access.ROOT);
-        new DockerVolumes(null, null, null).addTo(real);
+        new DockerVolumes(null, null, null, null).addTo(real);
         new DockerImages(null, null, null, null).addTo(real);
         return real.routes().stream()
                 .filter(route -> route.name().equals(name))

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.docker.request.ServedApi;
 import dev.muster.http.Access;
 import dev.muster.http.Router;
+import dev.muster.manager.control.ControlFixture;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.state.FeatureLevels;
 import dev.muster.worker.event.HostEvents;
 import dev.muster.worker.volume.LocalVolumes;
 import dev.muster.worker.volume.NodeVolumes;
@@ -26,6 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DockerVolumesTest {
+    private ControlFixture fixture;
+
     private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
 
     @TempDir
@@ -39,7 +44,13 @@ class DockerVolumesTest {
         var router = new Router(Access.ROOT);
         var volumes = new NodeVolumes(
                 LocalVolumes.open(directory.resolve("volumes"), () -> NOW, new HostEvents()), () -> tasks);
-        new DockerVolumes(volumes, () -> NOW, new Random(1)).addTo(router);
+        new DockerVolumes(volumes, () -> NOW, new Random(1), () -> {
+                    if (fixture == null) {
+                        throw ControlFailure.unavailable("not a manager");
+                    }
+                    return fixture.control;
+                })
+                .addTo(router);
         api = new ServedApi(directory, router);
     }
 
@@ -79,8 +90,8 @@ class DockerVolumesTest {
         {"Name":".."}                                  | 400
         {"Name":"ok","DriverOpts":{"size":"1"}}        | 400
         {"Name":"ok","DriverOpts":"x"}                 | 400
-        {"Name":"ok","Driver":"rexray"}                | 501
-        {"Name":"ok","ClusterVolumeSpec":{}}           | 501
+        {"Name":"ok","Driver":"rexray"}                | 404
+        {"Name":"ok","ClusterVolumeSpec":{}}           | 503
         """)
     void refusesInvalidVolumes(String body, int status) throws IOException {
         assertThat(api.ask("POST", "/volumes/create", body).status()).isEqualTo(status);
@@ -118,5 +129,30 @@ class DockerVolumesTest {
                         .body())
                 .isEqualTo("{\"VolumesDeleted\":[\"old\"],\"SpaceReclaimed\":5}");
         assertThat(directory.resolve("volumes/data/_data")).isDirectory();
+    }
+
+    @Test
+    void aManagerAlsoHasClusterVolumes() throws IOException {
+        fixture = new ControlFixture(FeatureLevels.STORAGE);
+        var body = """
+            {"Name":"data","Driver":"san","ClusterVolumeSpec":{"Group":"g","AccessMode":{"Scope":"multi","Sharing":"all"}}}\
+            """;
+        assertThat(api.ask("POST", "/volumes/create", body).status()).isEqualTo(201);
+        assertThat(api.ask("POST", "/volumes/create", body.replace("all", "none"))
+                        .status())
+                .isEqualTo(409);
+        assertThat(api.ask("POST", "/volumes/create", body.replace("san", "local"))
+                        .status())
+                .isEqualTo(400);
+        assertThat(api.ask("PUT", "/volumes/data?version=1", "{\"Spec\":{\"Availability\":\"pause\"}}")
+                        .status())
+                .isEqualTo(200);
+
+        assertThat(list("{\"driver\":[\"san\"]}")).contains("data");
+        assertThat(api.ask("GET", "/volumes/data").body())
+                .contains("\"Scope\":\"global\"", "\"Group\":\"g\",\"Availability\":\"pause\"", "\"Sharing\":\"all\"");
+        assertThat(list("{\"driver\":[\"local\"]}")).doesNotContain("data");
+        assertThat(api.ask("DELETE", "/volumes/data", "").status()).isEqualTo(204);
+        assertThat(api.ask("GET", "/volumes/data").body()).contains("pending removal");
     }
 }

@@ -61,6 +61,7 @@ final class ApiRoutes {
                 .unary(NodeCalls.leave(), node::leave)
                 .unary(NodeCalls.unlock(), node::unlock)
                 .serverStreaming(NodeCalls.backup(), (_, _, responses) -> node.backup(responses))
+                .unary(NodeCalls.sendState(), _ -> node.sendState())
                 .unary(NodeCalls.confirmBackup(), _ -> node.confirmBackup())
                 .unary(NodeCalls.restore(), node::restore)
                 .clientStreaming(NodeCalls.restoreUpload(), node::restoreUpload)
@@ -82,7 +83,7 @@ final class ApiRoutes {
         containers.addTo(router);
         new ControlRoutes(part::control, networks, containers::execHere).addTo(router);
         new DockerDiskUse(worker::diskUse).addTo(router);
-        new DockerVolumes(worker.volumes(), clock, host.sources().random().split()).addTo(router);
+        new DockerVolumes(worker.volumes(), clock, host.sources().random().split(), part::control).addTo(router);
         new DockerImages(worker.userImages(), () -> imagesOfServices(part), clock, worker.events()).addTo(router);
         new DockerTransfers(worker.userImages(), worker.events()).addTo(router);
         new DockerRegistries((image, auth) -> distribution(host, part, image, auth), host.images()::login)
@@ -98,7 +99,8 @@ final class ApiRoutes {
         new RpcRoutes(router).unary(NodeCalls.dashboard(), _ -> {
             throw new ControlFailure(
                     RpcCode.FAILED_PRECONDITION,
-                    "links to the dashboard are made only on a manager's own socket: run `muster dashboard` there, or over ssh");
+                    "links to the dashboard are made only on a manager's own socket: run `muster dashboard` there, or"
+                            + " over ssh");
         });
         return router;
     }

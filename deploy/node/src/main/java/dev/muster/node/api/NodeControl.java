@@ -14,6 +14,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
+import dev.muster.api.SendStateResponse;
 import dev.muster.api.UnlockRequest;
 import dev.muster.api.UnlockResponse;
 import dev.muster.manager.ManagerLocked;
@@ -180,6 +181,17 @@ final class NodeControl {
                 part.manager().orElseThrow(() -> ControlFailure.unavailable(SwarmMessages.PREPARING)), responses);
     }
 
+    SendStateResponse sendState() {
+        var cluster = part.control().stateRecords().read().cluster().orElseThrow();
+        part.member()
+                .flatMap(Member::saver)
+                .orElseThrow(() -> ControlFailure.unavailable(SwarmMessages.PREPARING))
+                .send();
+        return SendStateResponse.newBuilder()
+                .setAddress(cluster.getBackupTarget().getAddress())
+                .build();
+    }
+
     ConfirmBackupResponse confirmBackup() {
         part.control()
                 .clusters()
@@ -188,6 +200,14 @@ final class NodeControl {
     }
 
     RestoreResponse restore(RestoreRequest request) {
+        if (!request.hasFrom()) {
+            return restoreFile(request);
+        }
+        part.requireNone();
+        return UploadedBackup.restoreFetched(host.options().dataDir, request, this::restoreFile);
+    }
+
+    private RestoreResponse restoreFile(RestoreRequest request) {
         return change(Duration.ZERO, () -> {
             part.requireNone();
             ManagerBackup backup = ClusterBackups.read(request, host.sources());
@@ -205,7 +225,7 @@ final class NodeControl {
      */
     RestoreResponse restoreUpload(Requests<RestoreUploadRequest> requests) throws IOException {
         part.requireNone();
-        return UploadedBackup.restore(host.options().dataDir, requests, this::restore);
+        return UploadedBackup.restore(host.options().dataDir, requests, this::restoreFile);
     }
 
     private <R> R change(Duration timeout, Supplier<R> change) {

@@ -5,7 +5,9 @@ import dev.muster.api.RestoreRequest;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
 import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.node.backup.ResticRepositories;
 import dev.muster.rpc.Requests;
+import dev.muster.worker.volume.FileTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,11 +18,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Keeps an uploaded backup in a file on this host until it is restored. The file contains the cluster's secrets. */
+/** Keeps an uploaded or fetched backup in a file on this host until it is restored. The file contains the cluster's secrets. */
 final class UploadedBackup {
     private static final System.Logger LOG = System.getLogger(UploadedBackup.class.getName());
     private static final String PREFIX = "restore-";
     private static final String SUFFIX = ".upload";
+    private static final String FETCHED = "fetched-state-";
 
     private UploadedBackup() {}
 
@@ -42,6 +45,23 @@ final class UploadedBackup {
             return restore.apply(how.toBuilder().setFile(file.toString()).build());
         } finally {
             Files.delete(file);
+        }
+    }
+
+    /** Fetches a backup from a backup target and restores it. */
+    static RestoreResponse restoreFetched(
+            Path directory, RestoreRequest request, Function<RestoreRequest, RestoreResponse> restore) {
+        try {
+            Path fetched = Files.createTempDirectory(directory.toAbsolutePath(), FETCHED);
+            try {
+                Path file = new ResticRepositories(directory).fetch(request.getFrom(), fetched);
+                return restore.apply(
+                        request.toBuilder().setFile(file.toString()).build());
+            } finally {
+                FileTrees.delete(fetched);
+            }
+        } catch (IOException e) {
+            throw notKept(e);
         }
     }
 
@@ -83,9 +103,9 @@ final class UploadedBackup {
 
     /** Deletes uploads left by an earlier daemon that ended during a restore. */
     static void forget(Path directory) {
-        try (var left = Files.newDirectoryStream(directory, PREFIX + "*" + SUFFIX)) {
+        try (var left = Files.newDirectoryStream(directory, "{" + PREFIX + "*" + SUFFIX + "," + FETCHED + "*}")) {
             for (Path file : left) {
-                Files.delete(file);
+                FileTrees.delete(file);
             }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "an uploaded backup stays in {0}: delete it. {1}", directory, e);

@@ -11,6 +11,7 @@ import dev.muster.api.container.NameRules;
 import dev.muster.net.plan.AddressPool;
 import dev.muster.worker.mount.IdRange;
 import dev.muster.worker.task.ContainerDefaults;
+import dev.muster.worker.volume.VolumePlugins;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,15 +68,24 @@ public final class ContainerOptions {
             names = "--default-address-pool",
             paramLabel = "base=CIDR,size=BITS",
             description =
-                    "A range from which bridge networks get their subnets; may be repeated (default: parts of /20 from 172.18.0.0 on).")
+                    "A range from which bridge networks get their subnets; may be repeated (default: parts of /20 from"
+                            + " 172.18.0.0 on).")
     List<String> addressPools = List.of();
 
     @Option(
             names = "--userns-remap",
             paramLabel = "USER[:GROUP]",
             description =
-                    "Run containers as the ids that /etc/subuid and /etc/subgid give this user; 'default' needs no user.")
+                    "Run containers as the ids that /etc/subuid and /etc/subgid give this user; 'default' needs no"
+                            + " user.")
     String usernsRemap = "";
+
+    @Option(
+            names = "--plugin-dir",
+            paramLabel = "DIR",
+            description = "Where volume plugins have their sockets or .spec files; may be repeated (default:"
+                    + " /run/docker/plugins, /etc/docker/plugins and /usr/lib/docker/plugins).")
+    List<Path> pluginDirs = List.of();
 
     /** Throws {@link IllegalArgumentException} for a value that cannot be used. */
     public ContainerDefaults defaults() {
@@ -93,7 +103,8 @@ public final class ContainerOptions {
                 Optional.of(usernsRemap)
                         .filter(user -> !user.isEmpty())
                         .map(user -> IdRange.named(user, lines("/etc/subuid"), lines("/etc/subgid"))),
-                addressPools.stream().map(ContainerOptions::pool).toList());
+                addressPools.stream().map(ContainerOptions::pool).toList(),
+                pluginDirs.isEmpty() ? VolumePlugins.DIRECTORIES : pluginDirs);
     }
 
     /** A file that cannot be read has no ranges. */

@@ -11,12 +11,15 @@ import dev.muster.manager.assembly.ManagerNode;
 import dev.muster.manager.assembly.NewCluster;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.recovery.ManagerRecovery;
+import dev.muster.node.backup.ResticRepositories;
+import dev.muster.node.backup.StateSaver;
 import dev.muster.node.host.Host;
 import dev.muster.node.host.HostPort;
 import dev.muster.pki.IdentityDirectory;
 import dev.muster.pki.IdentitySeal;
 import dev.muster.pki.TlsContexts;
 import dev.muster.pki.UnlockKey;
+import dev.muster.worker.storage.TransferServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -46,6 +49,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     private final Membership membership;
     private final ManagerConfig config;
     private volatile @Nullable ManagerNode node;
+    private volatile @Nullable StateSaver saver;
     private volatile @Nullable ManagerSuperseded superseded;
 
     /** Why the manager has stopped by itself; empty once it runs again. */
@@ -60,6 +64,13 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
         this.identities = identities;
         this.membership = membership;
         this.config = config(host, membership);
+        host.worker()
+                .transfers()
+                .configure(new TransferServer.Settings(
+                        tls,
+                        host.loops(),
+                        config.listen(),
+                        HostPort.parse(membership.advertiseAddress(), 2377).port()));
         host.worker()
                 .reservePorts(
                         Set.of(HostPort.parse(membership.listenAddress(), 2377).port(), host.options().raftPort));
@@ -123,6 +134,10 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
 
     Optional<ManagerNode> node() {
         return Optional.ofNullable(node);
+    }
+
+    Optional<StateSaver> saver() {
+        return Optional.ofNullable(saver);
     }
 
     String failure() {
@@ -261,9 +276,19 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     /** Starts a manager and makes it the current one, or closes it if it has already failed. */
     private ManagerNode start(Function<ManagerFactory, ManagerNode> how) {
         var hasFailed = new AtomicBoolean();
-        ManagerNode started = how.apply(factory(hasFailed));
+        ManagerNode started;
+        host.worker().transfers().yieldPort(true);
+        try {
+            started = how.apply(factory(hasFailed));
+        } catch (RuntimeException e) {
+            host.worker().transfers().yieldPort(false);
+            throw e;
+        }
         held = started.keys();
-        node = started;
+        synchronized (this) {
+            saver = StateSaver.start(host, started, tls.identity().nodeId());
+            node = started;
+        }
         if (hasFailed.get()) {
             close();
         } else {
@@ -279,6 +304,7 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                 new ManagerContext(
                         host.loops(),
                         host.images(),
+                        new ResticRepositories(host.options().dataDir),
                         cause -> {
                             // A failed manager may report further failures. They must not stop the next manager.
                             if (hasFailed.compareAndSet(false, true)) {
@@ -288,7 +314,8 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
                         key -> identities.seal(key.map(secret ->
                                 new IdentitySeal(secret, host.sources().secureRandom()))),
                         host.sources(),
-                        host.meters()));
+                        host.meters(),
+                        List.of(host.worker().transfers().service())));
     }
 
     @Override
@@ -341,12 +368,19 @@ final class LocalManager implements RoleSwitcher.Manager, AutoCloseable {
     @Override
     public void close() {
         ManagerNode ending;
+        StateSaver saving;
         synchronized (this) {
             ending = node;
             node = null;
+            saving = saver;
+            saver = null;
+        }
+        if (saving != null) {
+            saving.close();
         }
         if (ending != null) {
             ending.close();
+            host.worker().transfers().yieldPort(false);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.muster.api.NodeRole;
 import dev.muster.api.Peer;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.node.backup.StateSaver;
 import dev.muster.node.host.Host;
 import dev.muster.pki.CertificateRenewer;
 import dev.muster.pki.Enrollment;
@@ -191,5 +192,10 @@ public final class Member implements AutoCloseable {
             }
             refusal = reason;
         }
+    }
+
+    /** Empty while this node is not a manager. */
+    public Optional<StateSaver> saver() {
+        return manager.saver();
     }
 }

@@ -9,6 +9,7 @@ import dev.muster.api.NodeCaGrpc;
 import dev.muster.api.NodeChannelGrpc;
 import dev.muster.api.ProposalsGrpc;
 import dev.muster.api.ReadsGrpc;
+import dev.muster.api.TransferGrpc;
 import dev.muster.api.UsagesGrpc;
 import io.grpc.MethodDescriptor;
 import java.util.HashMap;
@@ -54,6 +55,8 @@ public final class AccessRules {
                 DispatcherGrpc.getHeartbeatMethod(),
                 DispatcherGrpc.getAnnounceRestartMethod(),
                 DispatcherGrpc.getAttachContainersMethod(),
+                DispatcherGrpc.getReportStorageWorkMethod(),
+                DispatcherGrpc.getReportCsiWorkMethod(),
                 DispatcherGrpc.getAssignmentsMethod(),
                 DispatcherGrpc.getUpdateTaskStatusMethod(),
                 DispatcherGrpc.getUpdateNodeDescriptionMethod());
@@ -74,6 +77,7 @@ public final class AccessRules {
         put(rules, Rule.MANAGERS, NodeChannelGrpc.getOpenMethod(), ExecGrpc.getAskMethod());
         put(rules, Rule.ANY_NODE, NodeChannelGrpc.getListenMethod(), NodeChannelGrpc.getAcceptMethod());
         put(rules, Rule.ANY_NODE, ExecGrpc.getServeMethod());
+        put(rules, Rule.ANY_NODE, TransferGrpc.getReadMethod());
         return Map.copyOf(rules);
     }
 

@@ -5,6 +5,7 @@ import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerSuperseded;
 import dev.muster.manager.allocator.Allocators;
 import dev.muster.manager.ca.RootRotationLoop;
+import dev.muster.manager.csi.CsiReconciler;
 import dev.muster.manager.dispatcher.DispatcherEndpoint;
 import dev.muster.manager.logs.LogBroker;
 import dev.muster.manager.loop.LeaderTerm;
@@ -22,6 +23,7 @@ import dev.muster.manager.orchestrator.Orchestrators;
 import dev.muster.manager.registry.LoginCheck;
 import dev.muster.manager.registry.LoginRenewer;
 import dev.muster.manager.scheduler.Schedulers;
+import dev.muster.manager.storage.StorageLoops;
 import dev.muster.pki.TlsContexts;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +40,12 @@ record LeaderWork(
         TaskWatch tasks,
         FirstTerm firstTerm) {
     void begin(LeaderTerm term) {
-        Stream.of(Orchestrators.loops(), Allocators.loops(), Schedulers.loops(), List.of(new RootRotationLoop()))
+        Stream.of(
+                        Orchestrators.loops(),
+                        Allocators.loops(),
+                        Schedulers.loops(),
+                        StorageLoops.loops(),
+                        List.of(new CsiReconciler(), new RootRotationLoop()))
                 .flatMap(List::stream)
                 .forEach(loop -> term.register(new TimedLoop(loop, context.meters())));
         tasks.begin(term);

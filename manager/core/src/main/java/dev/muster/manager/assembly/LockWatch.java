@@ -4,14 +4,17 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import dev.muster.api.Cluster;
 import dev.muster.manager.raft.KeyRing;
+import dev.muster.manager.recovery.SavedStates;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * Keeps this manager's disk in line with the cluster's lock setting: while managers are locked, the key-encryption key
- * is not on the disk, and the node's TLS key is sealed. Retries until it succeeds. One virtual thread, which acts from
+ * is not on the disk, and the node's TLS key and the saved states are sealed. Retries until it succeeds. One virtual thread, which acts from
  * the first state on.
  */
 final class LockWatch implements AutoCloseable {
@@ -20,13 +23,15 @@ final class LockWatch implements AutoCloseable {
     private static final Duration IDLE = Duration.ofDays(1);
 
     private final KeyRing keys;
+    private final SavedStates saved;
     private final Consumer<Optional<byte[]>> identitySeal;
     private final ClusterStates.Subscription updates;
     private final Thread thread;
     private long followed = -1;
 
-    LockWatch(KeyRing keys, ClusterStates states, Consumer<Optional<byte[]>> identitySeal) {
+    LockWatch(KeyRing keys, SavedStates saved, ClusterStates states, Consumer<Optional<byte[]>> identitySeal) {
         this.keys = keys;
+        this.saved = saved;
         this.identitySeal = identitySeal;
         this.updates = states.subscribe();
         this.thread = Thread.ofVirtual().name("lock-watch").unstarted(() -> run(states));
@@ -39,7 +44,9 @@ final class LockWatch implements AutoCloseable {
     private void run(ClusterStates states) {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                boolean done = states.current().cluster().map(this::follow).orElse(true);
+                var state = states.current();
+                boolean done =
+                        state.cluster().map(cluster -> follow(state, cluster)).orElse(true);
                 var _ = updates.await(done ? IDLE : RETRY);
             }
         } catch (InterruptedException e) {
@@ -48,18 +55,19 @@ final class LockWatch implements AutoCloseable {
     }
 
     /** False if it has to be tried again. */
-    private boolean follow(Cluster cluster) {
+    private boolean follow(ClusterState state, Cluster cluster) {
         long version = cluster.getMeta().getVersion();
         if (version == followed) {
             return true;
         }
         try {
             var unlockKey = Optional.of(cluster.getUnlockKey().toByteArray()).filter(key -> key.length > 0);
+            saved.follow(state);
             keys.follow(unlockKey, version);
             identitySeal.accept(keys.locked() ? Optional.of(keys.identityKey()) : Optional.empty());
             followed = version;
             return true;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.log(WARNING, "this manager''s disk is not locked or unlocked as the cluster says: {0}", e.getMessage());
             return false;
         }

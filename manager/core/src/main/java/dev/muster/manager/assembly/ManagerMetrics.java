@@ -3,6 +3,7 @@ package dev.muster.manager.assembly;
 import dev.muster.manager.loop.LeaderTerms;
 import dev.muster.manager.metrics.ClusterMetrics;
 import dev.muster.manager.metrics.ServiceMetrics;
+import dev.muster.manager.metrics.StorageMetrics;
 import dev.muster.manager.metrics.SwarmMetrics;
 import dev.muster.manager.metrics.TaskWatch;
 import dev.muster.manager.raft.GroupMembers;
@@ -13,6 +14,7 @@ import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.StateBounds;
 import dev.muster.metrics.Families;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -30,7 +32,8 @@ public record ManagerMetrics(
         LeaderTerms terms,
         TaskWatch tasks,
         ServiceMetrics services,
-        IntSupplier sessions) {
+        IntSupplier sessions,
+        InstantSource clock) {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** Adds all metrics that this manager has. */
@@ -42,6 +45,7 @@ public record ManagerMetrics(
         SwarmMetrics.add(Optional.of(state).filter(_ -> leader), to);
         if (leader) {
             ClusterMetrics.add(state, to);
+            StorageMetrics.add(state, clock.instant(), to);
             services.add(state, to);
             tasks.add(state, to);
             to.gauge("muster_agent_sessions", "Agents that are connected to the leader")

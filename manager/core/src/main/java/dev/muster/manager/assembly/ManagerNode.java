@@ -14,6 +14,7 @@ import dev.muster.manager.channel.CallRouter;
 import dev.muster.manager.channel.ChannelEndpoint;
 import dev.muster.manager.channel.LegacyExecEndpoint;
 import dev.muster.manager.control.Control;
+import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.log.LogSource;
 import dev.muster.manager.control.log.LogsEndpoint;
 import dev.muster.manager.control.service.ImageResolver;
@@ -40,6 +41,8 @@ import dev.muster.manager.raft.MemberFile;
 import dev.muster.manager.raft.RaftConfig;
 import dev.muster.manager.raft.RaftException;
 import dev.muster.manager.raft.RaftNode;
+import dev.muster.manager.recovery.SavedStates;
+import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalGate;
 import dev.muster.manager.state.Proposer;
@@ -62,6 +65,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The manager half of a node, put together: a member of the Raft group, the gRPC server for agents and managers, and,
@@ -76,10 +80,12 @@ public final class ManagerNode implements AutoCloseable {
     private final TlsContexts tls;
     private final TimeAndRandomness sources;
     private final ImageResolver images;
+    private final Repositories repositories;
     private final ClusterStates states = new ClusterStates();
     private final KnownManagers known = new KnownManagers(states);
     private final FirstTerm firstTerm = new FirstTerm();
     private final KeyRing keys;
+    private final SavedStates saved;
     private final LockWatch lockWatch;
     private final LeaderTerms terms;
     private final RaftNode raft;
@@ -100,8 +106,73 @@ public final class ManagerNode implements AutoCloseable {
         this.keys = keys;
         this.sources = context.sources();
         this.images = context.images();
+        this.repositories = context.repositories();
         var nodeId = tls.identity().nodeId();
-        var raftConfig = new RaftConfig(
+        var raftConfig = raftConfig(config, tls, stored, context);
+        var raft = new RaftNode(raftConfig, keys, states, cause -> failed(context, cause), sources.secureRandom());
+        this.raft = raft;
+        this.members = new RaftMembers(raft);
+        Supplier<Optional<String>> otherLeader =
+                () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(known::addressOfNode);
+        var clock = sources.clock();
+        var usages = new UsageStore(sources.nanoTime());
+        var dispatcher = new DispatcherEndpoint(
+                clock, sources.nanoTime(), sources.random().split(), otherLeader, usages::report);
+        var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
+        var dataKeys = new RingKeys(keys, raft, sources.secureRandom());
+        var tasks = new TaskWatch(context.meters());
+        var work = new LeaderWork(config, tls, context, members, dataKeys, dispatcher, logs, tasks, firstTerm);
+        this.terms = new LeaderTerms(states, clock, sources.random().split(), work::begin);
+        this.metrics =
+                new ManagerMetrics(raft, states, terms, tasks, new ServiceMetrics(), dispatcher::sessions, clock);
+        var peers = new PeerLinks(tls);
+        var link = new LeaderLink(peers, otherLeader);
+        this.usage = new ClusterUsage(usages, new UsageLink(link), clock, sources.nanoTime());
+        this.usageCopier = new UsageCopier(usages, new UsageLink(link));
+        var log = new PeerLog(raft, stored.epoch());
+        this.reads = new LinearizableReads(log, states, link, known::address);
+        this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, clock);
+        this.proposer = new ProposalGate(
+                new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
+        this.saved = new SavedStates(
+                config.directory(),
+                states::current,
+                this::backup,
+                config.directory().toFile()::getUsableSpace);
+        this.lockWatch = new LockWatch(keys, saved, states, context.identitySeal());
+        var legacy = new LegacyExecEndpoint(logs::announce, states, sources.nanoTime(), sources.secureRandom());
+        var calls =
+                new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
+        var nodes = new CallRouter(link::channel, calls);
+        this.control = control(throughLeader(new LeaderLogs(link), logs), nodes);
+        var writer = new Writer(proposer, states, clock);
+        var admission = new NodeAdmission(writer, clock, new Signers(externalCa(), sources.secureRandom(), clock));
+        // A request from another manager is meant for the agents connected here, so it is not forwarded again.
+        var own = control(logs::read, nodes).logs();
+        this.server = new ManagerServer(
+                config.listen(),
+                tls,
+                context.loops(),
+                states,
+                Stream.concat(
+                                context.nodeServices().stream(),
+                                Stream.of(
+                                        new NodeCaEndpoint(admission),
+                                        new MembershipEndpoint(writer, dataKeys, config.featureLevel(), members),
+                                        new ProposalsEndpoint(log),
+                                        new ReadsEndpoint(log, reads),
+                                        new LogsEndpoint(own),
+                                        new UsageEndpoint(usages, dispatcher::serves),
+                                        dispatcher,
+                                        new LogBrokerEndpoint(logs, dispatcher::isCurrent),
+                                        calls,
+                                        legacy))
+                        .toList());
+    }
+
+    private static RaftConfig raftConfig(
+            ManagerConfig config, TlsContexts tls, MemberFile.Contents stored, ManagerContext context) {
+        return new RaftConfig(
                 config.directory(),
                 stored.member(),
                 tls.identity().clusterId(),
@@ -112,56 +183,6 @@ public final class ManagerNode implements AutoCloseable {
                 config.timings(),
                 config.snapshotEntries(),
                 context.meters());
-        var raft = new RaftNode(raftConfig, keys, states, cause -> failed(context, cause), sources.secureRandom());
-        this.raft = raft;
-        this.members = new RaftMembers(raft);
-        Supplier<Optional<String>> otherLeader =
-                () -> raft.leader().filter(leader -> !leader.equals(nodeId)).flatMap(known::addressOfNode);
-        var usages = new UsageStore(sources.nanoTime());
-        var dispatcher = new DispatcherEndpoint(
-                sources.clock(), sources.nanoTime(), sources.random().split(), otherLeader, usages::report);
-        var logs = new LogBroker(states, sources.nanoTime(), sources.secureRandom());
-        var dataKeys = new RingKeys(keys, raft, sources.secureRandom());
-        var tasks = new TaskWatch(context.meters());
-        var work = new LeaderWork(config, tls, context, members, dataKeys, dispatcher, logs, tasks, firstTerm);
-        this.terms = new LeaderTerms(states, sources.clock(), sources.random().split(), work::begin);
-        this.metrics = new ManagerMetrics(raft, states, terms, tasks, new ServiceMetrics(), dispatcher::sessions);
-        var peers = new PeerLinks(tls);
-        var link = new LeaderLink(peers, otherLeader);
-        this.usage = new ClusterUsage(usages, new UsageLink(link), sources.clock(), sources.nanoTime());
-        this.usageCopier = new UsageCopier(usages, new UsageLink(link));
-        var log = new PeerLog(raft, stored.epoch());
-        this.reads = new LinearizableReads(log, states, link, known::address);
-        this.readiness = new Readiness(peers, known::all, raftConfig.member().nodeId(), raft, reads, sources.clock());
-        this.proposer = new ProposalGate(
-                new LeaderProposer(raft, reads, states, link, log, sources.nanoTime(), sources.secureRandom()), states);
-        this.lockWatch = new LockWatch(keys, states, context.identitySeal());
-        var legacy = new LegacyExecEndpoint(logs::announce, states, sources.nanoTime(), sources.secureRandom());
-        var calls =
-                new ChannelEndpoint(dispatcher::isCurrent, legacy, states, sources.nanoTime(), sources.secureRandom());
-        var nodes = new CallRouter(link::channel, calls);
-        this.control = control(throughLeader(new LeaderLogs(link), logs), nodes);
-        var writer = new Writer(proposer, states, sources.clock());
-        var admission = new NodeAdmission(
-                writer, sources.clock(), new Signers(externalCa(), sources.secureRandom(), sources.clock()));
-        // A request from another manager is meant for the agents connected here, so it is not forwarded again.
-        var own = control(logs::read, nodes).logs();
-        this.server = new ManagerServer(
-                config.listen(),
-                tls,
-                context.loops(),
-                states,
-                List.of(
-                        new NodeCaEndpoint(admission),
-                        new MembershipEndpoint(writer, dataKeys, config.featureLevel(), members),
-                        new ProposalsEndpoint(log),
-                        new ReadsEndpoint(log, reads),
-                        new LogsEndpoint(own),
-                        new UsageEndpoint(usages, dispatcher::serves),
-                        dispatcher,
-                        new LogBrokerEndpoint(logs, dispatcher::isCurrent),
-                        calls,
-                        legacy));
     }
 
     /** Starts the Raft member, and then the server. If that fails, no part of the manager runs. */
@@ -194,7 +215,8 @@ public final class ManagerNode implements AutoCloseable {
 
     private Control control(LogSource logs, NodeChannel nodes) {
         var random = sources.secureRandom();
-        return Control.of(proposer, states, images, logs, nodes, externalCa(), sources.clock(), random, random);
+        return Control.of(
+                proposer, states, images, logs, nodes, externalCa(), repositories, sources.clock(), random, random);
     }
 
     private CfsslAuthority externalCa() {
@@ -240,7 +262,20 @@ public final class ManagerNode implements AutoCloseable {
      * current.
      */
     public void backup(OutputStream to) throws IOException {
-        var state = proposer.read();
+        backup(to, proposer.read());
+    }
+
+    /** This manager's own backups. */
+    public SavedStates saved() {
+        return saved;
+    }
+
+    /** Whether this manager is the leader. */
+    public boolean leads() {
+        return term().isPresent();
+    }
+
+    private void backup(OutputStream to, ClusterState state) throws IOException {
         var unlockKey = state.cluster()
                 .map(cluster -> cluster.getUnlockKey().toByteArray())
                 .filter(key -> key.length > 0);

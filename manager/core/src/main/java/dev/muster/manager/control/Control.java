@@ -1,6 +1,9 @@
 package dev.muster.manager.control;
 
 import dev.muster.api.channel.NodeChannel;
+import dev.muster.manager.control.backup.BackupTargets;
+import dev.muster.manager.control.backup.Repositories;
+import dev.muster.manager.control.backup.StateRecords;
 import dev.muster.manager.control.container.ContainerCalls;
 import dev.muster.manager.control.container.Execs;
 import dev.muster.manager.control.container.NodeDisks;
@@ -23,6 +26,8 @@ import dev.muster.manager.control.service.LoginResolver;
 import dev.muster.manager.control.service.Services;
 import dev.muster.manager.control.service.Tasks;
 import dev.muster.manager.control.stack.Stacks;
+import dev.muster.manager.control.storage.ClusterVolumeRequests;
+import dev.muster.manager.control.storage.VolumeOperations;
 import dev.muster.manager.control.user.Audit;
 import dev.muster.manager.control.user.Clients;
 import dev.muster.manager.control.user.Invitations;
@@ -46,6 +51,8 @@ import java.util.random.RandomGenerator;
  */
 public record Control(
         Clusters clusters,
+        BackupTargets targets,
+        StateRecords stateRecords,
         Nodes nodes,
         Services services,
         Tasks tasks,
@@ -54,6 +61,8 @@ public record Control(
         RegistryLogins registries,
         Networks networks,
         Volumes volumes,
+        VolumeOperations storage,
+        ClusterVolumeRequests clusterVolumes,
         NodeDisks disks,
         PortProbes ports,
         Stacks stacks,
@@ -66,6 +75,20 @@ public record Control(
         Users users,
         Invitations invitations,
         SharedDashboard dashboard) {
+    /** Creates an API that cannot reach a backup target. */
+    public static Control of(
+            Proposer proposer,
+            ClusterStates states,
+            ImageResolver images,
+            LogSource logs,
+            NodeChannel nodes,
+            ExternalAuthority outside,
+            InstantSource clock,
+            RandomGenerator random,
+            SecureRandom secureRandom) {
+        return of(proposer, states, images, logs, nodes, outside, Repositories.NONE, clock, random, secureRandom);
+    }
+
     /**
      * Creates the API for the cluster that the proposer writes to.
      *
@@ -80,6 +103,7 @@ public record Control(
             LogSource logs,
             NodeChannel nodes,
             ExternalAuthority outside,
+            Repositories repositories,
             InstantSource clock,
             RandomGenerator random,
             SecureRandom secureRandom) {
@@ -88,6 +112,8 @@ public record Control(
         var users = new Users(transactions, new Passwords(secureRandom), clock, random, secureRandom);
         return new Control(
                 new Clusters(transactions, new RootUpdate(outside, secureRandom, clock), secureRandom),
+                new BackupTargets(transactions, repositories, clock, secureRandom),
+                new StateRecords(transactions),
                 new Nodes(transactions, clock),
                 new Services(transactions, pins, clock, random),
                 new Tasks(transactions),
@@ -96,6 +122,8 @@ public record Control(
                 new RegistryLogins(transactions, new LoginCheck(images.access(), clock)),
                 new Networks(transactions, random),
                 new Volumes(transactions, nodes),
+                new VolumeOperations(transactions, clock, random),
+                new ClusterVolumeRequests(transactions),
                 new NodeDisks(transactions, nodes),
                 new PortProbes(transactions, nodes),
                 new Stacks(transactions, pins, clock, random),

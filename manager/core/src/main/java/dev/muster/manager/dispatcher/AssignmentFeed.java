@@ -78,8 +78,8 @@ final class AssignmentFeed implements StopOrder.Listener {
             target = next;
             if (!complete) {
                 changes.nodes().tasks().getOrDefault(nodeId, Set.of()).forEach(id -> items.markTask(id, next.state()));
-                if (changes.nodes().networks().contains(nodeId)) {
-                    items.markNetworks();
+                if (changes.nodes().own().contains(nodeId)) {
+                    items.markOwn();
                     tables.markMembership(next);
                 }
                 tables.mark(next, changes);

@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 
 import dev.muster.api.AttachContainersResponse;
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.CsiReport;
 import dev.muster.api.Durations;
 import dev.muster.api.Generation;
 import dev.muster.api.Ids;
@@ -13,6 +14,7 @@ import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
+import dev.muster.api.StorageReport;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
@@ -260,6 +262,16 @@ final class Dispatcher implements AutoCloseable {
         session(nodeId, sessionId);
         require(nodeReports.attach(nodeId, wanted).orElseThrow(() -> DispatcherStatus.unknownNode(nodeId)));
         return ContainerClaims.answers(states.current(), nodeId, wanted);
+    }
+
+    void reportWork(String nodeId, String sessionId, StorageReport report) {
+        session(nodeId, sessionId);
+        nodeReports.worked(nodeId, report).ifPresent(this::require);
+    }
+
+    void reportWork(String nodeId, String sessionId, CsiReport report) {
+        session(nodeId, sessionId);
+        nodeReports.worked(nodeId, report).ifPresent(this::require);
     }
 
     void announceRestart(String nodeId) {

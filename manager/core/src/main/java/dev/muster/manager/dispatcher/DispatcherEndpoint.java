@@ -12,6 +12,9 @@ import dev.muster.api.DispatcherGrpc;
 import dev.muster.api.Durations;
 import dev.muster.api.HeartbeatRequest;
 import dev.muster.api.HeartbeatResponse;
+import dev.muster.api.ReportCsiWorkRequest;
+import dev.muster.api.ReportStorageWorkRequest;
+import dev.muster.api.ReportStorageWorkResponse;
 import dev.muster.api.SessionMessage;
 import dev.muster.api.SessionRequest;
 import dev.muster.api.UpdateNodeDescriptionRequest;
@@ -139,6 +142,23 @@ public final class DispatcherEndpoint extends DispatcherGrpc.DispatcherImplBase 
                 "AttachContainers",
                 observer,
                 (dispatcher, nodeId) -> dispatcher.attach(nodeId, request.getSessionId(), request.getWantedList()));
+    }
+
+    @Override
+    public void reportStorageWork(
+            ReportStorageWorkRequest request, StreamObserver<ReportStorageWorkResponse> observer) {
+        answer("ReportStorageWork", observer, (dispatcher, nodeId) -> {
+            dispatcher.reportWork(nodeId, request.getSessionId(), request.getReport());
+            return ReportStorageWorkResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void reportCsiWork(ReportCsiWorkRequest request, StreamObserver<ReportStorageWorkResponse> observer) {
+        answer("ReportCsiWork", observer, (dispatcher, nodeId) -> {
+            dispatcher.reportWork(nodeId, request.getSessionId(), request.getReport());
+            return ReportStorageWorkResponse.getDefaultInstance();
+        });
     }
 
     @Override

@@ -25,6 +25,10 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
         return new ItemKey(AssignmentKey.Type.LOGIN, registry);
     }
 
+    static ItemKey work(String id) {
+        return new ItemKey(AssignmentKey.Type.STORAGE_WORK, id);
+    }
+
     static ItemKey network(String id) {
         return new ItemKey(AssignmentKey.Type.NETWORK, id);
     }
@@ -49,6 +53,9 @@ record ItemKey(AssignmentKey.Type type, String id) implements Comparable<ItemKey
             case SECRET -> secret(item.getSecret().getId());
             case CONFIG -> config(item.getConfig().getId());
             case LOGIN -> login(item.getLogin().getRegistry());
+            case STORAGE_WORK -> work(item.getStorageWork().getId());
+            case CSI_WORK ->
+                new ItemKey(AssignmentKey.Type.CSI_WORK, item.getCsiWork().getId());
             case NETWORK -> network(item.getNetwork().getNetwork().getId());
             case PEER -> peer(item.getPeer().getNetworkId(), item.getPeer().getNodeId());
             case ENDPOINT ->

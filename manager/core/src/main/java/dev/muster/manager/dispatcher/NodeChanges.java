@@ -1,9 +1,13 @@
 package dev.muster.manager.dispatcher;
 
+import dev.muster.api.Cluster;
+import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.ServiceRevision;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.Task;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.csi.CsiWorks;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ObjectKey;
@@ -18,9 +22,9 @@ import java.util.stream.Stream;
  * Which {@link NodeItems} may differ after one step of the state. Most reports of agents change none. Immutable.
  *
  * @param tasks by node, the tasks that may differ or need other items
- * @param networks the nodes whose networks may differ
+ * @param own the nodes whose networks or work may differ
  */
-record NodeChanges(Map<String, Set<String>> tasks, Set<String> networks) {
+record NodeChanges(Map<String, Set<String>> tasks, Set<String> own) {
     static NodeChanges of(ClusterStates.Update update) {
         var before = update.before();
         var after = update.after();
@@ -41,18 +45,42 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> networks) {
                                     .equals(after.node(id).map(Node::getAttachmentsList))
                             || before.selections().servesPorts(id)
                                     != after.selections().servesPorts(id)) {
-                        changes.networks.add(id);
+                        changes.own.add(id);
                     }
                 }
                 case KIND_NETWORK -> {
                     if (!before.network(id)
                             .map(NodeItems::forAgents)
                             .equals(after.network(id).map(NodeItems::forAgents))) {
-                        changes.networks.addAll(after.nodesIn(id).keySet());
+                        changes.own.addAll(after.nodesIn(id).keySet());
+                    }
+                }
+                case KIND_CLUSTER_VOLUME ->
+                    Stream.of(before, after)
+                            .flatMap(state ->
+                                    Stream.ofNullable(state.clusterVolumes().get(id)))
+                            .flatMap(CsiWorks::nodes)
+                            .forEach(changes.own::add);
+                case KIND_OPERATION ->
+                    Stream.of(before, after)
+                            .flatMap(state ->
+                                    Stream.ofNullable(state.operations().get(id)))
+                            .forEach(changes::add);
+                case KIND_CLUSTER -> {
+                    if (!before.cluster()
+                            .map(Cluster::getBackupTarget)
+                            .equals(after.cluster().map(Cluster::getBackupTarget))) {
+                        after.operations().values().forEach(changes::add);
                     }
                 }
                 default -> {}
             }
+        }
+        if (update.touched().touches(Kind.KIND_SECRET)) {
+            after.clusterVolumes().values().stream()
+                    .filter(volume -> volume.getSpec().getSecretsCount() > 0)
+                    .flatMap(CsiWorks::nodes)
+                    .forEach(changes.own::add);
         }
         return changes;
     }
@@ -73,6 +101,12 @@ record NodeChanges(Map<String, Set<String>> tasks, Set<String> networks) {
         if (!task.getNodeId().isEmpty()) {
             tasks.computeIfAbsent(task.getNodeId(), _ -> new HashSet<>()).add(task.getId());
         }
+    }
+
+    private void add(StorageOperation operation) {
+        Stream.of(operation.getFrom(), operation.getTo())
+                .filter(id -> !id.isEmpty())
+                .forEach(own::add);
     }
 
     private static Stream<Task> tasksUsing(ClusterState state, ObjectKey used) {

@@ -1,6 +1,7 @@
 package dev.muster.manager.dispatcher;
 
 import dev.muster.api.Assignment;
+import dev.muster.api.AssignmentKey;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.Config;
 import dev.muster.api.LoginAssignment;
@@ -13,7 +14,9 @@ import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.csi.CsiWorks;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.Works;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -156,9 +159,19 @@ final class NodeItems {
         }
     }
 
-    /** The networks in which the node has an address. */
-    static SortedMap<ItemKey, Assignment> networks(ClusterState state, String nodeId) {
+    /** The items that no task needs: the networks in which the node has an address, and its work on volumes. */
+    static SortedMap<ItemKey, Assignment> ofNode(ClusterState state, String nodeId) {
         var items = new TreeMap<ItemKey, Assignment>();
+        for (var work : CsiWorks.of(state, nodeId)) {
+            items.put(
+                    new ItemKey(AssignmentKey.Type.CSI_WORK, work.getId()),
+                    Assignment.newBuilder().setCsiWork(work).build());
+        }
+        for (var work : Works.of(state, nodeId)) {
+            items.put(
+                    ItemKey.work(work.getId()),
+                    Assignment.newBuilder().setStorageWork(work).build());
+        }
         for (var attachment : state.node(nodeId).map(Node::getAttachmentsList).orElse(List.of())) {
             if (!attachment.getAddress().isEmpty()) {
                 state.network(attachment.getNetworkId())

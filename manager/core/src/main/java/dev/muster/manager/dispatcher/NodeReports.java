@@ -2,25 +2,31 @@ package dev.muster.manager.dispatcher;
 
 import static java.lang.System.Logger.Level.DEBUG;
 
+import com.google.protobuf.Message;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.CsiReport;
 import dev.muster.api.Node;
 import dev.muster.api.NodeDescription;
 import dev.muster.api.NodeState;
 import dev.muster.api.NodeStatus;
+import dev.muster.api.StorageReport;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
+import dev.muster.manager.csi.CsiWorks;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.ProposalResult;
 import dev.muster.manager.state.Proposer;
+import dev.muster.manager.storage.Works;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -93,6 +99,25 @@ final class NodeReports {
                                 .setStatus(status(node, NodeState.NODE_DISCONNECTED, RESTART_MESSAGE)
                                         .setAwaitedUntil(until))
                                 .build());
+    }
+
+    /** The node has finished work on volumes. Empty if there is nothing to record. */
+    Optional<ProposalResult> worked(String nodeId, StorageReport report) {
+        return record(state -> Works.reported(state, nodeId, report));
+    }
+
+    Optional<ProposalResult> worked(String nodeId, CsiReport report) {
+        return record(state -> CsiWorks.reported(state, nodeId, report, clock.instant()));
+    }
+
+    private Optional<ProposalResult> record(Function<ClusterState, Optional<? extends Message>> change) {
+        for (int tries = 1; ; tries++) {
+            var result = change.apply(states.current()).map(object -> proposer.propose(changeSet(object)));
+            if (tries == MAX_TRIES
+                    || result.filter(ProposalResult.Rejected.class::isInstance).isEmpty()) {
+                return result;
+            }
+        }
     }
 
     /** Whether the node's daemon has said that it stops, and has not registered since. */
@@ -188,8 +213,10 @@ final class NodeReports {
         return Optional.of(result);
     }
 
-    private ChangeSet changeSet(Node node) {
-        return new ChangeSetBuilder(clock.instant(), "dispatcher").update(node).build();
+    private ChangeSet changeSet(Message object) {
+        return new ChangeSetBuilder(clock.instant(), "dispatcher")
+                .update(object)
+                .build();
     }
 
     private NodeStatus.Builder status(Node node, NodeState state, String message) {

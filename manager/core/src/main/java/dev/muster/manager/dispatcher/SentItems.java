@@ -30,13 +30,13 @@ final class SentItems {
     private final Map<String, List<ItemKey>> tasks = new HashMap<>();
 
     private final Map<ItemKey, Needed> needed = new HashMap<>();
-    private SortedMap<ItemKey, Assignment> networks = new TreeMap<>();
+    private SortedMap<ItemKey, Assignment> own = new TreeMap<>();
 
     /** The tasks that are to stop, and whose agent has not been told so. */
     private final Set<String> held = new HashSet<>();
 
     private Set<String> markedTasks = new TreeSet<>();
-    private boolean networksMarked;
+    private boolean ownMarked;
 
     /** An item, and the number of tasks that need it. */
     private record Needed(Assignment item, int tasks) {}
@@ -49,7 +49,7 @@ final class SentItems {
 
     void markAll(ClusterState target) {
         markedTasks.addAll(target.tasksByNode(nodeId).keySet());
-        markNetworks();
+        markOwn();
     }
 
     /** Tasks that come and go while the agent takes nothing leave no mark, so the marks are bounded. */
@@ -65,12 +65,12 @@ final class SentItems {
         markedTasks.addAll(held);
     }
 
-    void markNetworks() {
-        networksMarked = true;
+    void markOwn() {
+        ownMarked = true;
     }
 
     boolean marked() {
-        return networksMarked || !markedTasks.isEmpty();
+        return ownMarked || !markedTasks.isEmpty();
     }
 
     /**
@@ -95,11 +95,11 @@ final class SentItems {
         }
         // Last, so that an item that passes from one task to another is not sent again.
         released.forEach(key -> release(key, changes));
-        if (networksMarked) {
-            updateNetworks(NodeItems.networks(target, nodeId), changes);
+        if (ownMarked) {
+            updateOwn(NodeItems.ofNode(target, nodeId), changes);
         }
         markedTasks = new TreeSet<>();
-        networksMarked = false;
+        ownMarked = false;
         return changes;
     }
 
@@ -138,17 +138,17 @@ final class SentItems {
         }
     }
 
-    private void updateNetworks(SortedMap<ItemKey, Assignment> next, List<AssignmentChange> changes) {
+    private void updateOwn(SortedMap<ItemKey, Assignment> next, List<AssignmentChange> changes) {
         next.forEach((key, item) -> {
-            if (!Objects.equals(item, networks.get(key))) {
+            if (!Objects.equals(item, own.get(key))) {
                 changes.add(AssignmentMessages.set(item));
             }
         });
-        for (var key : networks.keySet()) {
+        for (var key : own.keySet()) {
             if (!next.containsKey(key)) {
                 changes.add(AssignmentMessages.remove(key));
             }
         }
-        networks = next;
+        own = next;
     }
 }

@@ -56,7 +56,7 @@ record TableChanges(NodeChanges nodes, Map<TableId, Map<ItemKey, AssignmentChang
      */
     Set<String> concerned(ClusterState after) {
         var concerned = new HashSet<>(nodes.tasks().keySet());
-        concerned.addAll(nodes.networks());
+        concerned.addAll(nodes.own());
         tables.keySet().forEach(table -> concerned.addAll(table.readers(after)));
         return concerned;
     }

@@ -3,6 +3,7 @@ package dev.muster.manager.gate;
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.AuditSubject;
+import dev.muster.api.ClusterVolumeCalls;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateServiceRequest;
 import dev.muster.api.ExecInput;
@@ -10,6 +11,7 @@ import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
 import dev.muster.api.ServiceLogsRequest;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.StorageCalls;
 import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
 import dev.muster.api.TaskHealth;
@@ -46,6 +48,9 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.getCluster(), (control, q) -> control.clusters().get(q));
         on(ControlCalls.updateCluster(), (control, q) -> control.clusters().update(q));
         on(ControlCalls.getUnlockKey(), (control, q) -> control.clusters().unlockKey(q));
+        on(StorageCalls.setBackupTarget(), (control, q) -> control.targets().set(q));
+        on(StorageCalls.getBackupTarget(), (control, q) -> control.targets().get(q));
+        on(StorageCalls.removeBackupTarget(), (control, q) -> control.targets().remove(q));
         on(ControlCalls.getNode(), (control, q) -> control.nodes().get(q));
         on(ControlCalls.listNodes(), (control, q) -> control.nodes().list(q));
         on(ControlCalls.updateNode(), (control, q) -> control.nodes().update(q));
@@ -87,6 +92,21 @@ public record Calls(Control control, HttpCaller caller) {
         on(ControlCalls.removeNetwork(), (control, q) -> control.networks().remove(q));
         on(ControlCalls.listVolumes(), (control, q) -> control.volumes().list(q));
         on(ControlCalls.removeVolume(), (control, q) -> control.volumes().remove(q));
+        on(StorageCalls.listStorage(), (control, q) -> control.storage().list(q));
+        on(StorageCalls.backupVolume(), (control, q) -> control.storage().backup(q));
+        on(StorageCalls.moveVolume(), (control, q) -> control.storage().move(q));
+        on(StorageCalls.moveNodeVolumes(), (control, q) -> control.storage().moveAll(q));
+        on(StorageCalls.restoreVolume(), (control, q) -> control.storage().restore(q));
+        on(StorageCalls.promoteVolume(), (control, q) -> control.storage().promote(q));
+        on(StorageCalls.forgetVolume(), (control, q) -> control.storage().forget(q));
+        on(
+                StorageCalls.cancelStorageOperation(),
+                (control, q) -> control.storage().cancel(q));
+        on(ClusterVolumeCalls.list(), (control, q) -> control.clusterVolumes().list(q));
+        on(ClusterVolumeCalls.create(), (control, q) -> control.clusterVolumes().create(q));
+        on(ClusterVolumeCalls.update(), (control, q) -> control.clusterVolumes().update(q));
+        on(ClusterVolumeCalls.remove(), (control, q) -> control.clusterVolumes().remove(q));
+        on(ClusterVolumeCalls.detach(), (control, q) -> control.clusterVolumes().detach(q));
         on(ControlCalls.applyStack(), (control, q) -> control.stacks().apply(q));
         on(ControlCalls.removeStack(), (control, q) -> control.stacks().remove(q));
         on(ControlCalls.createClient(), (control, q) -> control.clients().create(q));

@@ -1,5 +1,6 @@
 package dev.muster.manager.metrics;
 
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkDriver;
@@ -27,6 +28,10 @@ public final class ClusterMetrics {
         addSilence(state, to);
         addProblems(state, to);
         addTasks(state, to);
+        var volumes = to.gauge("muster_cluster_volumes", "Cluster volumes", "state");
+        state.clusterVolumes()
+                .values()
+                .forEach(volume -> volumes.add(1, ClusterVolumes.word(ClusterVolumes.state(volume))));
         var networks = OwnLabels.of(state.networks().values(), Network::getId, Network::getMeta);
         state.networks().values().stream()
                 .filter(network -> !network.getPendingDelete() && NetworkDriver.OVERLAY.drives(network.getSpec()))

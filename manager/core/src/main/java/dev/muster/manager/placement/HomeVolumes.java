@@ -4,6 +4,8 @@ import dev.muster.api.Mount;
 import dev.muster.api.Replicas;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.container.MountRules;
 import dev.muster.api.gotemplate.TemplateFailure;
 import dev.muster.api.template.Expansion;
 import dev.muster.api.template.Placeholders;
@@ -18,8 +20,6 @@ import java.util.stream.Stream;
 public final class HomeVolumes {
     /** A volume with this label, and the value {@code true}, may be empty wherever its service starts. */
     public static final String MAY_START_EMPTY = "muster.start-empty";
-
-    private static final String LOCAL_DRIVER = "local";
 
     private HomeVolumes() {}
 
@@ -82,11 +82,18 @@ public final class HomeVolumes {
     }
 
     private static boolean staysWhereItIs(Mount mount) {
+        return isLocal(mount) && !Boolean.parseBoolean(mount.getVolume().getLabelsOrDefault(MAY_START_EMPTY, ""));
+    }
+
+    /** Whether the mount is a named volume whose content is on the disk of its node. */
+    public static boolean isLocal(Mount mount) {
         var driver = mount.getVolume().getDriver();
         return mount.getType() == Mount.Type.VOLUME
                 && !mount.getSource().isEmpty()
-                && (driver.getName().isEmpty() || driver.getName().equals(LOCAL_DRIVER))
-                && driver.getOptionsCount() == 0
-                && !Boolean.parseBoolean(mount.getVolume().getLabelsOrDefault(MAY_START_EMPTY, ""));
+                && MountRules.isOnNodeDisk(driver.getName(), driver.getOptionsMap());
+    }
+
+    public static boolean hasLocal(TaskSpec task) {
+        return task.getContainer().getMountsList().stream().anyMatch(HomeVolumes::isLocal);
     }
 }

@@ -9,6 +9,7 @@ import dev.muster.api.NetworkDriver;
 import dev.muster.api.PredefinedNetwork;
 import dev.muster.api.Privileges;
 import dev.muster.api.TaskSpec;
+import dev.muster.api.container.MountRules;
 import dev.muster.manager.state.ClusterState;
 import java.util.Map;
 import java.util.Optional;
@@ -94,13 +95,14 @@ public final class HostReach {
                 isPlain(mount)
                         ? Optional.empty()
                         : Optional.of("mounts the volume " + mount.getSource() + ", which names a device or a driver");
-            case BIND, NPIPE, CLUSTER, UNRECOGNIZED -> Optional.of("mounts " + mount.getSource() + " of its host");
+            case CLUSTER -> Optional.of("mounts the cluster volume " + mount.getSource());
+            case BIND, NPIPE, UNRECOGNIZED -> Optional.of("mounts " + mount.getSource() + " of its host");
         };
     }
 
     private static boolean isPlain(Mount volume) {
         var driver = volume.getVolume().getDriver();
-        return driver.getOptionsCount() == 0 && Set.of("", "local").contains(driver.getName());
+        return MountRules.isOnNodeDisk(driver.getName(), driver.getOptionsMap());
     }
 
     /**

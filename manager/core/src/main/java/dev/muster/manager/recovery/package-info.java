@@ -3,9 +3,10 @@
  * {@link dev.muster.manager.recovery.ManagerRecovery} makes the directory from which that manager starts, whether the
  * state was found on a disk that survived or in a {@link dev.muster.manager.recovery.ManagerBackup};
  * {@link dev.muster.manager.recovery.SoleManager} decides which objects change, and is pure.
+ * {@link dev.muster.manager.recovery.StateSaves} makes the backups that need no command.
  *
  * <p>May depend on the manager's root package, {@code state}, {@code settings}, {@code dev.muster.pki}, the checks in
- * {@code control.node}, and {@code raft}, whose files it reads and writes while no manager runs on them. Start reading
+ * {@code control.node}, {@code control.backup}, and {@code raft}, whose files it reads and writes while no manager runs on them. Start reading
  * at {@code ManagerRecovery}.
  */
 @NullMarked

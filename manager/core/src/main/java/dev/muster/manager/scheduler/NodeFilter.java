@@ -8,9 +8,11 @@ import dev.muster.api.PortAddresses;
 import dev.muster.api.Resources;
 import dev.muster.api.Task;
 import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.placement.HostAccess;
 import dev.muster.manager.placement.NodeEligibility;
 import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,7 +72,8 @@ record NodeFilter(
     }
 
     /** The filters that matter to the group, in the order in which they are asked. */
-    static List<NodeFilter> of(ClusterState state, TaskGroup group, NodeAddresses addresses) {
+    static List<NodeFilter> of(
+            ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
         var filters = new ArrayList<NodeFilter>();
         filters.add(ready());
         filters.add(resources(group.reservations()));
@@ -101,7 +104,10 @@ record NodeFilter(
             filters.add(maxReplicas(group, placement.getMaxReplicas()));
         }
         if (mounts(group).anyMatch(mount -> mount.getType() == Mount.Type.CLUSTER)) {
-            filters.add(clusterVolumes());
+            filters.add(volumes.filter(group));
+        }
+        if (!state.volumes().isEmpty() && HomeVolumes.hasLocal(group.revision().getTask())) {
+            filters.add(heldVolumes(state, group));
         }
         if (!group.networks().isEmpty()) {
             filters.add(addresses(group, addresses));
@@ -110,10 +116,11 @@ record NodeFilter(
     }
 
     /** The filters for a task that comes with its node: the same, except for the limit on replicas per node. */
-    static List<NodeFilter> ofPreassigned(ClusterState state, TaskGroup group, NodeAddresses addresses) {
+    static List<NodeFilter> ofPreassigned(
+            ClusterState state, TaskGroup group, NodeAddresses addresses, ClusterVolumePool volumes) {
         var unlimited = group.revision().toBuilder();
         unlimited.getTaskBuilder().getPlacementBuilder().clearMaxReplicas();
-        return of(state, new TaskGroup(unlimited.build(), group.tasks()), addresses);
+        return of(state, new TaskGroup(unlimited.build(), group.tasks()), addresses, volumes);
     }
 
     String explain(int nodes) {
@@ -222,6 +229,17 @@ record NodeFilter(
                 (_, _) -> "");
     }
 
+    /** For volumes that each node has of its own. A task with volumes of its slot is held back before. */
+    private static NodeFilter heldVolumes(ClusterState state, TaskGroup group) {
+        return new NodeFilter(
+                (candidate, _) -> !VolumeRecords.held(
+                        state, group.revision(), 0, candidate.node().getId()),
+                true,
+                "a volume is being restored on 1 node",
+                "a volume is being restored on %d nodes",
+                (_, _) -> "");
+    }
+
     private static NodeFilter addresses(TaskGroup group, NodeAddresses addresses) {
         return new NodeFilter(
                 (candidate, _) ->
@@ -235,16 +253,6 @@ record NodeFilter(
                         .map(addresses::describe)
                         .limit(1)
                         .collect(Collectors.joining("", "all addresses are in use in network ", "")));
-    }
-
-    /** No node passes: there is no CSI plugin. */
-    private static NodeFilter clusterVolumes() {
-        return new NodeFilter(
-                (_, _) -> false,
-                true,
-                "cannot fulfill requested CSI volume mounts on 1 node",
-                "cannot fulfill requested CSI volume mounts on %d nodes",
-                (_, _) -> "");
     }
 
     private static Stream<Mount> mounts(TaskGroup group) {

@@ -34,6 +34,7 @@ final class PlacementPass {
     private final NodeAddresses addresses;
     private final Candidates candidates;
     private final VolumeSharers sharers;
+    private final ClusterVolumePool clusterVolumes;
     private int remaining;
 
     /** @param remaining tasks that it may place or explain */
@@ -45,6 +46,7 @@ final class PlacementPass {
         this.candidates = new Candidates(state);
         this.addresses = new NodeAddresses(state);
         this.sharers = new VolumeSharers(state);
+        this.clusterVolumes = new ClusterVolumePool(state);
         this.reasons = new WaitingReasons(now, origin, changeSets);
     }
 
@@ -84,7 +86,7 @@ final class PlacementPass {
 
     /** Whether one of these nodes could take a task of the group. */
     boolean fitsOneOf(TaskGroup group, Collection<String> nodeIds) {
-        var filters = NodeFilter.of(state, group, addresses);
+        var filters = NodeFilter.of(state, group, addresses, clusterVolumes);
         return nodeIds.stream()
                 .map(candidates::of)
                 .flatMap(Optional::stream)
@@ -92,7 +94,7 @@ final class PlacementPass {
     }
 
     private void confirm(TaskGroup group) {
-        var filters = NodeFilter.ofPreassigned(state, group, addresses);
+        var filters = NodeFilter.ofPreassigned(state, group, addresses, clusterVolumes);
         for (var task : group.tasks()) {
             if (full()) {
                 return;
@@ -113,7 +115,7 @@ final class PlacementPass {
                     .filter(TaskStates::active)
                     .ifPresent(former -> candidates.of(former.getNodeId()).ifPresent(node -> node.leaves(former)));
         }
-        var filters = NodeFilter.of(state, group, addresses);
+        var filters = NodeFilter.of(state, group, addresses, clusterVolumes);
         var free = new ArrayList<VolumeHomes>();
         for (var task : group.tasks()) {
             if (full()) {
@@ -121,7 +123,10 @@ final class PlacementPass {
             }
             var homes = new VolumeHomes(state, group, task);
             var waitedFor = homes.nodes();
-            if (waitedFor.isEmpty()) {
+            var obstacle = homes.obstacle();
+            if (obstacle.isPresent()) {
+                explain(List.of(task), obstacle.get());
+            } else if (waitedFor.isEmpty()) {
                 free.add(homes);
             } else {
                 bringHome(group, task, homes, waitedFor, filters);
@@ -193,7 +198,7 @@ final class PlacementPass {
         var reserved = group.reservations().toBuilder();
         for (var other : others) {
             var following = new TaskGroup(other.revision(), List.of());
-            all.addAll(NodeFilter.of(state, following, addresses));
+            all.addAll(NodeFilter.of(state, following, addresses, clusterVolumes));
             reserved.setNanoCpus(
                             reserved.getNanoCpus() + following.reservations().getNanoCpus())
                     .setMemoryBytes(
@@ -296,10 +301,9 @@ final class PlacementPass {
                         .setMessage(message)
                         .clearErr());
         // Separate change sets: if a node has changed in between, only its own placements are rejected.
-        changeSets.add(new ChangeSetBuilder(now, origin)
-                .require(candidate.node())
-                .update(assigned.build())
-                .build());
+        var changes = new ChangeSetBuilder(now, origin).require(candidate.node());
+        var placed = clusterVolumes.take(group, assigned, candidate.node(), Candidate.formerOf(state, task), changes);
+        changeSets.add(changes.update(placed).build());
     }
 
     private void explain(List<Task> tasks, String reason) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.scheduler;
 
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Task;
@@ -7,6 +8,7 @@ import dev.muster.api.TaskState;
 import dev.muster.manager.dependency.Dependencies;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.Decision;
+import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Touched;
 import java.time.Duration;
@@ -95,6 +97,25 @@ public final class SchedulerReconciler implements ControlLoop {
                     .waitingTasks()
                     .subMap(serviceId + ".", serviceId + "/")
                     .forEach((revisionId, tasks) -> groups.computeIfAbsent(revisionId, _ -> group(state, tasks)));
+        }
+        if (touched.touches(Kind.KIND_VOLUME)) {
+            state.taskQueries().waitingTasks().forEach((revisionId, tasks) -> {
+                if (HomeVolumes.hasLocal(
+                        state.revision(tasks.firstEntry().getValue()).getTask())) {
+                    groups.computeIfAbsent(revisionId, _ -> group(state, tasks));
+                }
+            });
+        }
+        if (touched.touches(Kind.KIND_CLUSTER_VOLUME)
+                || (!state.clusterVolumes().isEmpty() && !touched.roomierNodes().isEmpty())) {
+            // A task that ends on one node may free a volume for any other.
+            state.taskQueries().waitingTasks().forEach((revisionId, tasks) -> {
+                if (!ClusterVolumes.mounts(
+                                state.revision(tasks.firstEntry().getValue()).getTask())
+                        .isEmpty()) {
+                    groups.computeIfAbsent(revisionId, _ -> group(state, tasks));
+                }
+            });
         }
         if (touched.roomierNodes().isEmpty()) {
             return groups.values();

@@ -33,6 +33,8 @@ final class VolumeHomes {
     /** Those that decide where the task goes. */
     private final List<String> volumes;
 
+    private final RecordedHome recorded;
+
     VolumeHomes(ClusterState state, TaskGroup group, Task task) {
         this.state = state;
         this.group = group;
@@ -44,6 +46,9 @@ final class VolumeHomes {
                         .map(service -> HomeVolumes.exclusive(service.getSpec(), group.revision(), task.getSlot()))
                         .orElse(List.of());
         this.volumes = exclusive.isEmpty() ? all : exclusive;
+        this.recorded = exclusive.isEmpty() || state.volumes().isEmpty()
+                ? new RecordedHome(state, List.of())
+                : RecordedHome.of(state, exclusive, last().map(Task::getNodeId).orElse(""));
     }
 
     Task task() {
@@ -55,10 +60,18 @@ final class VolumeHomes {
         return exclusive;
     }
 
+    /** Why the task has to wait, whatever the nodes are like. */
+    Optional<String> obstacle() {
+        return recorded.obstacle();
+    }
+
     /** The nodes that have the task's volumes; the task waits for one of them. Empty if it can start anywhere. */
     List<Node> nodes() {
         if (exclusive.isEmpty()) {
             return List.of();
+        }
+        if (recorded.node().isPresent()) {
+            return recorded.node().stream().toList();
         }
         var last = last().flatMap(former -> state.node(former.getNodeId()));
         if (last.isPresent()) {
@@ -89,7 +102,8 @@ final class VolumeHomes {
     }
 
     private boolean has(Node node, String volume) {
-        return state.nodesWithVolume(volume).contains(node.getId());
+        return recorded.has(volume, node.getId())
+                || state.nodesWithVolume(volume).contains(node.getId());
     }
 
     /** The last task of the slot that was given a node and had one of the volumes. */
@@ -111,6 +125,7 @@ final class VolumeHomes {
         var last = last();
         boolean removed = last.isPresent() && state.node(last.get().getNodeId()).isEmpty();
         var note = all.stream()
+                .filter(volume -> !recorded.has(volume, node.getId()))
                 .flatMap(volume ->
                         note(volume, node, last.isPresent(), removed).or(() -> apart(volume, node, sharers)).stream())
                 .limit(MAX_NAMED)

@@ -25,7 +25,7 @@ public enum WaitingReason {
 
     /** The reason in an explanation. If it has several, the first one counts, which excludes the most nodes. */
     public static WaitingReason of(String explanation) {
-        if (explanation.contains(VOLUME.words)) {
+        if (explanation.contains(VOLUME.words) || explanation.startsWith("volume ")) {
             return VOLUME;
         }
         return Stream.of(RESOURCES, CONSTRAINT, PORT, PLATFORM)

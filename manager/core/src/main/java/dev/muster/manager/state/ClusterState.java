@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
+import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
@@ -15,9 +16,11 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Stack;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.Subnet;
 import dev.muster.api.Task;
 import dev.muster.api.User;
+import dev.muster.api.Volume;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -229,6 +232,20 @@ public final class ClusterState {
         return logins().isEmpty()
                 ? Optional.empty()
                 : RegistryNames.ofImage(image).map(name -> logins().get(name));
+    }
+
+    /** The records of volumes, by id. Most volumes have none. */
+    public SortedMap<String, Volume> volumes() {
+        return table(Kind.KIND_VOLUME);
+    }
+
+    public SortedMap<String, StorageOperation> operations() {
+        return table(Kind.KIND_OPERATION);
+    }
+
+    /** By name. */
+    public SortedMap<String, ClusterVolume> clusterVolumes() {
+        return table(Kind.KIND_CLUSTER_VOLUME);
     }
 
     /** All objects of a kind. */

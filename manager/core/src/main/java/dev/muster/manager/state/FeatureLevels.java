@@ -64,6 +64,9 @@ public final class FeatureLevels {
     /** Macvlan networks, and VXLAN identifiers that users choose: an older leader would not pass them on. */
     private static final int NETWORK_DRIVERS = 7;
 
+    /** Backups and moves: an older manager cannot read operations, and an older agent does no work for them. */
+    public static final int STORAGE = 8;
+
     private FeatureLevels() {}
 
     /** The least level that every manager has to know for the change set to mean the same to all. */
@@ -75,6 +78,12 @@ public final class FeatureLevels {
     }
 
     private static int needed(Change change) {
+        if (change.getObject().hasVolume()
+                || change.getObject().hasOperation()
+                || change.getObject().hasClusterVolume()
+                || change.getObject().getCluster().hasBackupTarget()) {
+            return STORAGE;
+        }
         if (change.getObject().getService().hasStopped()) {
             return STOPPED_SERVICES;
         }

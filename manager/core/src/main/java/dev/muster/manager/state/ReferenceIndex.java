@@ -1,6 +1,7 @@
 package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.Kind;
 import dev.muster.api.Mount;
 import dev.muster.api.Names;
@@ -123,12 +124,13 @@ record ReferenceIndex(
         return keys;
     }
 
-    /** What the spec refers to, and the registry of its image, which need not have a login. */
+    /** What the spec refers to, the registry of its image, and the sources of its cluster mounts, which need not exist. */
     private static SortedSet<ObjectKey> used(TaskSpec task) {
         var keys = references(task);
         RegistryNames.ofImage(task.getContainer().getImage())
                 .map(ObjectKey::registry)
                 .ifPresent(key -> keys.add(key));
+        ClusterVolumes.mounts(task).forEach(mount -> add(keys, Kind.KIND_CLUSTER_VOLUME, mount.getSource()));
         return keys;
     }
 

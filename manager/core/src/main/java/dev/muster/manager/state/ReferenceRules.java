@@ -121,6 +121,8 @@ final class ReferenceRules {
                     KIND_USER,
                     KIND_STACK,
                     KIND_REGISTRY,
+                    KIND_OPERATION,
+                    KIND_CLUSTER_VOLUME,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}
         }

@@ -56,9 +56,9 @@ public final class StateBounds {
             Kind.KIND_NETWORK,
             Kind.KIND_SECRET,
             Kind.KIND_CONFIG,
-            Kind.KIND_VOLUME,
             Kind.KIND_USER,
             Kind.KIND_REGISTRY,
+            Kind.KIND_CLUSTER_VOLUME,
             Kind.KIND_STACK);
 
     private StateBounds() {}

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
+import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
 import dev.muster.api.Kind;
 import dev.muster.api.Meta;
@@ -13,6 +14,7 @@ import dev.muster.api.Secret;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Stack;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.StoredObject;
 import dev.muster.api.Task;
 import dev.muster.api.User;
@@ -41,6 +43,8 @@ public final class StoredObjects {
             case USER -> stored.getUser();
             case STACK -> stored.getStack();
             case REGISTRY -> stored.getRegistry();
+            case OPERATION -> stored.getOperation();
+            case CLUSTER_VOLUME -> stored.getClusterVolume();
             case OBJECT_NOT_SET -> throw new IllegalArgumentException("a stored object of a kind unknown here");
         };
     }
@@ -61,6 +65,8 @@ public final class StoredObjects {
             case User user -> stored.setUser(user).build();
             case Stack stack -> stored.setStack(stack).build();
             case ClusterLogin login -> stored.setRegistry(login).build();
+            case StorageOperation operation -> stored.setOperation(operation).build();
+            case ClusterVolume volume -> stored.setClusterVolume(volume).build();
             default -> throw notStored(object);
         };
     }
@@ -80,6 +86,8 @@ public final class StoredObjects {
             case User user -> new ObjectKey(Kind.KIND_USER, user.getId());
             case Stack stack -> new ObjectKey(Kind.KIND_STACK, stack.getId());
             case ClusterLogin login -> ObjectKey.registry(login.getId());
+            case StorageOperation operation -> new ObjectKey(Kind.KIND_OPERATION, operation.getId());
+            case ClusterVolume volume -> new ObjectKey(Kind.KIND_CLUSTER_VOLUME, volume.getId());
             default -> throw notStored(object);
         };
     }
@@ -99,6 +107,8 @@ public final class StoredObjects {
             case User user -> user.getMeta();
             case Stack stack -> stack.getMeta();
             case ClusterLogin login -> login.getMeta();
+            case StorageOperation operation -> operation.getMeta();
+            case ClusterVolume volume -> volume.getMeta();
             default -> throw notStored(object);
         };
     }
@@ -118,6 +128,9 @@ public final class StoredObjects {
             case User user -> user.toBuilder().setMeta(meta).build();
             case Stack stack -> stack.toBuilder().setMeta(meta).build();
             case ClusterLogin login -> login.toBuilder().setMeta(meta).build();
+            case StorageOperation operation ->
+                operation.toBuilder().setMeta(meta).build();
+            case ClusterVolume volume -> volume.toBuilder().setMeta(meta).build();
             default -> throw notStored(object);
         };
     }
@@ -139,7 +152,7 @@ public final class StoredObjects {
                         : network.getSpec().getAnnotations().getName();
             case Secret secret -> secret.getSpec().getAnnotations().getName();
             case Config config -> config.getSpec().getAnnotations().getName();
-            case Volume volume -> volume.getAnnotations().getName();
+
             case User user -> user.getName();
             default -> "";
         };

@@ -21,6 +21,14 @@ public enum TouchedPart {
         }
     },
 
+    FEATURE_LEVEL {
+        @Override
+        boolean differs(@Nullable Message before, @Nullable Message after) {
+            return after instanceof Cluster now
+                    && !(before instanceof Cluster was && was.getFeatureLevel() == now.getFeatureLevel());
+        }
+    },
+
     /** Which nodes are members, and in which role: a node was removed, or has another role. */
     NODE_RIGHTS {
         @Override

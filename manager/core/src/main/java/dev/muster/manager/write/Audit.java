@@ -7,12 +7,16 @@ import dev.muster.api.AuditText;
 import dev.muster.api.Change;
 import dev.muster.api.ChangeSet;
 import dev.muster.api.ClusterLogin;
+import dev.muster.api.ClusterVolume;
 import dev.muster.api.Kind;
 import dev.muster.api.Network;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Stack;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
 import dev.muster.api.Task;
+import dev.muster.api.Volume;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.FeatureLevels;
 import dev.muster.manager.state.ObjectKey;
@@ -99,6 +103,14 @@ final class Audit {
             case Node node -> node.getDescription().getHostname();
             case Task task -> SlotNames.of(state, task);
             case Stack stack -> stack.getId();
+            case Volume volume -> volume.getId();
+            case ClusterVolume volume -> volume.getId();
+            case StorageOperation operation ->
+                StorageOperations.title(
+                        operation,
+                        id -> state.node(id)
+                                .map(node -> node.getDescription().getHostname())
+                                .orElse(id));
             case ClusterLogin login -> login.getId();
             default -> StoredObjects.uniqueName(object);
         };

@@ -9,6 +9,7 @@ import dev.muster.api.FieldChange;
 import dev.muster.api.Node;
 import dev.muster.api.Secret;
 import dev.muster.api.Service;
+import dev.muster.api.StorageOperation;
 import dev.muster.api.User;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ClusterState;
@@ -34,6 +35,7 @@ final class ChangeDetail {
         }
         if (before.isEmpty()) {
             return switch (after) {
+                case StorageOperation operation when operation.getRequested() -> List.of("requested");
                 case User user -> List.of("role: " + user.getRole());
                 case Service service ->
                     List.of("image: "
@@ -104,6 +106,10 @@ final class ChangeDetail {
                 .map(change -> change.getField().startsWith("external_cas") ? "external_cas" : withValues(change))
                 .distinct()
                 .forEach(details::add);
+        var target = after.getBackupTarget();
+        if (!before.getBackupTarget().getSetAt().equals(target.getSetAt())) {
+            details.add("backup target: " + (after.hasBackupTarget() ? target.getAddress() : "(none)"));
+        }
         var root = before.getRootCa();
         if (!root.getWorkerTokenSecret().equals(after.getRootCa().getWorkerTokenSecret())) {
             details.add("new worker token");

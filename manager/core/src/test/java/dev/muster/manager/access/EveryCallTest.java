@@ -93,6 +93,7 @@ class EveryCallTest {
                 .containsExactlyInAnyOrder(
                         "muster.v1.NodeChannel/Listen",
                         "muster.v1.NodeChannel/Accept",
+                        "muster.v1.Transfer/Read",
                         "muster.v1.Exec/Serve",
                         "muster.v1.Membership/Epoch");
     }

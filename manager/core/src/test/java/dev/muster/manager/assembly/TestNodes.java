@@ -18,6 +18,7 @@ import dev.muster.api.UpdateNodeRequest;
 import dev.muster.manager.ManagerConfig;
 import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
+import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.raft.Closing;
 import dev.muster.manager.state.ClusterReducer;
@@ -101,7 +102,8 @@ final class TestNodes implements AutoCloseable {
     }
 
     static ManagerContext context(EventLoopGroup loops, Consumer<Throwable> failed) {
-        return new ManagerContext(loops, NO_REGISTRY, failed, _ -> {}, SOURCES, new SimpleMeterRegistry());
+        return new ManagerContext(
+                loops, NO_REGISTRY, Repositories.NONE, failed, _ -> {}, SOURCES, new SimpleMeterRegistry(), List.of());
     }
 
     static void fail(Throwable cause) {

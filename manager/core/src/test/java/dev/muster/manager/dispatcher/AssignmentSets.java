@@ -9,7 +9,7 @@ final class AssignmentSets {
     private AssignmentSets() {}
 
     static SortedMap<ItemKey, Assignment> of(ClusterState state, String nodeId) {
-        var all = NodeItems.networks(state, nodeId);
+        var all = NodeItems.ofNode(state, nodeId);
         for (var task : state.tasksByNode(nodeId).values()) {
             if (NodeItems.visible(task)) {
                 all.put(

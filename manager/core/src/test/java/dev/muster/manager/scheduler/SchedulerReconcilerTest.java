@@ -81,7 +81,7 @@ class SchedulerReconcilerTest {
                 .isEqualTo("no suitable node (missing plugin on 1 node): volume driver nfs");
         assertThat(alone(spec -> mount(spec, Mount.Type.VOLUME, "local"))).isEqualTo("");
         assertThat(alone(spec -> mount(spec, Mount.Type.CLUSTER, "")))
-                .isEqualTo("no suitable node (cannot fulfill requested CSI volume mounts on 1 node)");
+                .startsWith("no suitable node (cannot fulfill requested CSI volume mounts on 1 node): there is no");
         assertThat(alone(spec -> {
                     spec.getTaskBuilder().getLogDriverBuilder().setName("splunk");
                     return spec;

@@ -17,6 +17,8 @@ import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.allocator.Allocators;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.csi.CsiReconciler;
 import dev.muster.manager.loop.ControlLoop;
 import dev.muster.manager.loop.LoopDriver;
 import dev.muster.manager.orchestrator.Orchestrators;
@@ -28,6 +30,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.ClusterStates;
 import dev.muster.manager.state.LocalLog;
 import dev.muster.manager.state.Touched;
+import dev.muster.manager.storage.StorageLoops;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,7 +105,12 @@ public final class Simulation {
 
     /** One of each loop. */
     public static List<ControlLoop> loops() {
-        return Stream.of(Orchestrators.loops(), Allocators.loops(), Schedulers.loops())
+        return Stream.of(
+                        Orchestrators.loops(),
+                        Allocators.loops(),
+                        Schedulers.loops(),
+                        StorageLoops.loops(),
+                        List.<ControlLoop>of(new CsiReconciler()))
                 .flatMap(List<ControlLoop>::stream)
                 .toList();
     }
@@ -302,6 +310,11 @@ public final class Simulation {
         var changes = new ChangeSetBuilder(now, "test").update(stamped(change));
         change.revision().ifPresent(changes::create);
         commit(changes);
+    }
+
+    /** For calls of the control API. */
+    public Transactions transactions() {
+        return new Transactions(log, log.states(), () -> now);
     }
 
     private void commit(ChangeSetBuilder changes) {

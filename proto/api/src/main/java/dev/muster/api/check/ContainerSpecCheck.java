@@ -1,5 +1,6 @@
 package dev.muster.api.check;
 
+import dev.muster.api.ClusterVolumes;
 import dev.muster.api.ConfigReference;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
@@ -117,14 +118,15 @@ public final class ContainerSpecCheck {
                     throw SpecFailure.invalid("invalid tmpfs source, source must be empty");
                 }
             }
-            case VOLUME -> {
-                var driver = mount.getVolume().getDriver().getName();
-                if (!driver.isEmpty() && !driver.equals("local")) {
-                    throw SpecFailure.notYet("volume driver \"" + driver + "\" (only local is there)");
+            case VOLUME -> {}
+            case NPIPE -> throw SpecFailure.invalid("mounts of type npipe are for Windows containers only");
+            case CLUSTER -> {
+                if (!ClusterVolumes.isSource(mount.getSource())
+                        || !mount.getVolume().getSubpath().isEmpty()) {
+                    throw SpecFailure.invalid("invalid cluster mount \"" + mount.getSource()
+                            + "\": its source is a volume's name or group:NAME, without placeholders or a subpath");
                 }
             }
-            case NPIPE -> throw SpecFailure.invalid("mounts of type npipe are for Windows containers only");
-            case CLUSTER -> throw SpecFailure.notYet("mounts of type cluster");
             case IMAGE -> throw SpecFailure.notYet("mounts of type image");
             case UNRECOGNIZED -> throw SpecFailure.invalid("unknown type of mount at " + mount.getTarget());
         }

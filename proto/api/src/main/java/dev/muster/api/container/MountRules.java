@@ -1,6 +1,7 @@
 package dev.muster.api.container;
 
 import dev.muster.api.ContainerSpec;
+import dev.muster.api.LetterCase;
 import dev.muster.api.Mount;
 import dev.muster.api.TmpfsOptions;
 import dev.muster.api.VolumeOptions;
@@ -20,7 +21,12 @@ public final class MountRules {
             Set.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
 
     private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,254}");
-    private static final Set<String> VOLUME_OPTIONS = Set.of("type", "o", "device");
+    private static final Set<String> VOLUME_OPTIONS = Set.of("type", "o", "device", "size");
+
+    private static final Pattern VOLUME_SIZE = Pattern.compile("(?i)(\\d{1,15}(?:[.]\\d+)?) ?([kmgt]?)i?b?");
+
+    /** Below this, a file system's own records use up the limit. */
+    private static final long MIN_VOLUME_BYTES = 1 << 20;
 
     /** Options of every mount; each has an opposite, with or without "no" before it. */
     private static final Set<String> SWITCHES = Set.of(
@@ -44,7 +50,7 @@ public final class MountRules {
     private MountRules() {}
 
     /** Checks the name and the driver options of a named volume. */
-    public static Optional<String> problemOfVolume(String name, Map<String, String> driverOptions) {
+    public static Optional<String> problemOfVolume(String name, String driver, Map<String, String> driverOptions) {
         if (name.length() == 1) {
             return Optional.of("create " + name
                     + ": volume name is too short, names should be at least two alphanumeric" + " characters");
@@ -55,11 +61,23 @@ public final class MountRules {
                             + " \"[a-zA-Z0-9][a-zA-Z0-9_.-]\" are allowed. If you intended to"
                             + " pass a host directory, use absolute path");
         }
+        if (!isLocal(driver)) {
+            return Optional.empty();
+        }
         for (var option : new TreeSet<>(driverOptions.keySet())) {
             if (!VOLUME_OPTIONS.contains(option)) {
                 return Optional.of(
-                        "create " + name + ": invalid option: \"" + option + "\" (known are type, o and device)");
+                        "create " + name + ": invalid option: \"" + option + "\" (known are type, o, device and size)");
             }
+        }
+        if (driverOptions.containsKey("size")) {
+            if (driverOptions.size() > 1) {
+                return Optional.of("create " + name + ": the option size cannot be combined with type, o or device");
+            }
+            return sizeBytes(driverOptions).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("create " + name + ": invalid size \"" + driverOptions.get("size")
+                            + "\": write at least 1m, such as 500m or 10g");
         }
         // As in Docker: if any option is given, both type and device are required.
         for (var needed : List.of("device", "type")) {
@@ -69,6 +87,27 @@ public final class MountRules {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the name is that of the built-in driver. */
+    public static boolean isLocal(String driver) {
+        return driver.isEmpty() || driver.equals("local");
+    }
+
+    /** Whether such a volume is a directory of its node, and not something that is mounted from elsewhere. */
+    public static boolean isOnNodeDisk(String driver, Map<String, String> driverOptions) {
+        return isLocal(driver) && Set.of("size").containsAll(driverOptions.keySet());
+    }
+
+    /** The local driver's option {@code size}; empty if it is missing or invalid. Units are powers of 1024. */
+    public static Optional<Long> sizeBytes(Map<String, String> driverOptions) {
+        var size = VOLUME_SIZE.matcher(driverOptions.getOrDefault("size", ""));
+        if (!size.matches()) {
+            return Optional.empty();
+        }
+        int power = List.of("", "k", "m", "g", "t").indexOf(LetterCase.lower(size.group(2)));
+        double bytes = Math.scalb(Double.parseDouble(size.group(1)), 10 * power);
+        return bytes < MIN_VOLUME_BYTES || bytes > 0x1p60 ? Optional.empty() : Optional.of((long) bytes);
     }
 
     static Optional<String> problem(ContainerSpec spec) {
@@ -101,10 +140,11 @@ public final class MountRules {
     }
 
     private static Optional<String> problemOfVolume(String name, VolumeOptions options) {
-        // A volume without a name is the task's own, and a plain directory.
+        // A volume without a name is the task's own.
         var problem = name.isEmpty()
                 ? Optional.<String>empty()
-                : problemOfVolume(name, options.getDriver().getOptionsMap());
+                : problemOfVolume(
+                        name, options.getDriver().getName(), options.getDriver().getOptionsMap());
         return problem.or(() -> inside(options.getSubpath())
                 ? Optional.empty()
                 : Optional.of("subpath " + options.getSubpath() + " leads out of volume " + name));

@@ -84,11 +84,11 @@ class ContainerRulesTest {
                 bad("\"/abs\" includes invalid characters", c -> c.addMounts(mount(Mount.Type.VOLUME, "/abs"))),
                 bad("volume name is too short", c -> c.addMounts(mount(Mount.Type.VOLUME, "v"))),
                 bad(
-                        "invalid option: \"size\"",
+                        "invalid option: \"speed\"",
                         c -> c.addMounts(mount(Mount.Type.VOLUME, "v")
                                 .setSource("vol")
                                 .setVolume(VolumeOptions.newBuilder()
-                                        .setDriver(Driver.newBuilder().putOptions("size", "1g"))))),
+                                        .setDriver(Driver.newBuilder().putOptions("speed", "1g"))))),
                 bad(
                         "subpath ../other leads out of volume vol",
                         c -> c.addMounts(mount(Mount.Type.VOLUME, "vol")

@@ -60,6 +60,9 @@ public final class Redaction {
                     .clearManagerTokenSecret();
         }
         shown.getSpecBuilder().clearSigningCaKeyPem();
+        if (cluster.hasBackupTarget()) {
+            shown.getBackupTargetBuilder().clearVolumes().clearState();
+        }
         return shown.build();
     }
 

@@ -11,6 +11,7 @@ import dev.muster.manager.control.request.Transactions;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.manager.write.Writer;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -124,6 +125,7 @@ public final class PreparedChange {
         warnings.addAll(ConstraintCheck.withoutEffect(placement));
         warnings.addAll(ConstraintCheck.unmet(state, placement));
         warnings.addAll(ConstraintCheck.unsupported(state, spec));
+        warnings.addAll(VolumePolicies.warnings(state, spec));
         return warnings;
     }
 }

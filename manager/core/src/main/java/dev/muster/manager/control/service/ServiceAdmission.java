@@ -1,5 +1,6 @@
 package dev.muster.manager.control.service;
 
+import dev.muster.api.CsiLabel;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.PublishMode;
 import dev.muster.api.Service;
@@ -9,6 +10,7 @@ import dev.muster.manager.control.network.Networks;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Selections;
+import dev.muster.manager.storage.VolumePolicies;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +62,16 @@ public record ServiceAdmission(
                 throw ControlFailure.invalid(problem);
             }
         }
+        var known = VolumePolicies.problems(before);
+        VolumePolicies.problems(spec).stream()
+                .filter(problem -> !known.contains(problem))
+                .findFirst()
+                .ifPresent(problem -> {
+                    throw ControlFailure.invalid(problem);
+                });
+        CsiLabel.problem(spec).filter(_ -> CsiLabel.problem(before).isEmpty()).ifPresent(problem -> {
+            throw ControlFailure.invalid(problem);
+        });
         ControlFailure.check(() -> ServiceSpecCheck.predefinedNetworks(spec));
         PublishedPorts.requireFree(
                 spec.getEndpoint(), stored.map(Service::getId).orElse(""), services);

@@ -1,6 +1,7 @@
 package dev.muster.manager.control.stack;
 
 import com.google.protobuf.Message;
+import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.Config;
 import dev.muster.api.ConfigSpec;
 import dev.muster.api.FieldChange;
@@ -27,6 +28,7 @@ import dev.muster.manager.control.service.Dependents;
 import dev.muster.manager.control.service.References;
 import dev.muster.manager.control.service.ServiceAdmission;
 import dev.muster.manager.control.service.Services;
+import dev.muster.manager.control.storage.ClusterVolumeRequests;
 import dev.muster.manager.difference.Differences;
 import dev.muster.manager.revision.SpecChange;
 import dev.muster.manager.state.ChangeSetBuilder;
@@ -116,6 +118,7 @@ final class StackPlan {
         stack.getNetworksList().forEach(this::network);
         stack.getSecretsList().forEach(secret -> payload(wanted(secret)));
         stack.getConfigsList().forEach(config -> payload(wanted(config)));
+        stack.getClusterVolumesList().forEach(this::clusterVolume);
         // A service of the stack holds no port until it is processed, so that two services can swap their ports.
         for (var spec : services) {
             state.serviceNamed(spec.getAnnotations().getName()).ifPresent(stored -> {
@@ -180,6 +183,15 @@ final class StackPlan {
             newNetworks.add(network);
             create(network, Kind.KIND_NETWORK, name, network.getId());
         });
+    }
+
+    /** An existing volume stays unchanged, and no deploy removes one. */
+    private void clusterVolume(ClusterVolumeSpec spec) {
+        var name = spec.getAnnotations().getName();
+        var volume = ClusterVolumeRequests.ensure(state, changes, spec);
+        notes.addAll(StackVolumes.check(stack.getNamespace(), volume.getSpec(), spec));
+        boolean exists = state.clusterVolumes().containsKey(name);
+        act(exists ? StackAction.Action.UNCHANGED : StackAction.Action.CREATE, Kind.KIND_CLUSTER_VOLUME, name, name);
     }
 
     private void payload(Payload wanted) {

@@ -1,5 +1,6 @@
 package dev.muster.manager.control.stack;
 
+import dev.muster.api.ClusterVolumeSpec;
 import dev.muster.api.Mount;
 import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
@@ -47,6 +48,22 @@ final class StackVolumes {
                     + ", so both stacks have the same data on a node: " + advice);
         }
         return notes;
+    }
+
+    /** The same for a cluster volume, which also has settings that cannot change. */
+    static List<String> check(String stack, ClusterVolumeSpec stored, ClusterVolumeSpec wanted) {
+        var name = stored.getAnnotations().getName();
+        var owner = stored.getAnnotations().getLabelsOrDefault(StackCheck.NAMESPACE_LABEL, stack);
+        if (!owner.equals(stack) && name.startsWith(stack + "_")) {
+            throw ControlFailure.exists("volume " + name + " exists and is not part of stack " + stack
+                    + ", but of stack " + owner + "; mark it external, or give it another name");
+        }
+        var same = wanted.toBuilder().setAnnotations(stored.getAnnotations()).setAvailability(stored.getAvailability());
+        return same.build().equals(stored)
+                ? List.of()
+                : List.of("cluster volume " + name
+                        + " stays as it was made, though the stack files have other settings: give it another"
+                        + " name, or remove it first");
     }
 
     private static Stream<Volume> volumes(ServiceSpec service) {

@@ -18,6 +18,7 @@ import dev.muster.manager.control.service.ImagePins;
 import dev.muster.manager.control.service.StoppedServices;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.VolumePolicies;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,6 +60,10 @@ public final class Stacks {
                 .addAllWarnings(decided.warnings())
                 .addAllWarnings(plan.notes());
         decided.services().forEach(spec -> response.addAllWarnings(ConstraintCheck.unsupported(before, spec)));
+        decided.services().stream()
+                .flatMap(spec -> VolumePolicies.warnings(before, spec).stream())
+                .distinct()
+                .forEach(response::addWarnings);
         decided.services()
                 .forEach(spec -> before.serviceNamed(spec.getAnnotations().getName())
                         .flatMap(StoppedServices::note)

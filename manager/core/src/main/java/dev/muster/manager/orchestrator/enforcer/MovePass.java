@@ -16,6 +16,7 @@ import dev.muster.manager.orchestrator.slot.RestartRule;
 import dev.muster.manager.orchestrator.slot.SlotTasks;
 import dev.muster.manager.orchestrator.slot.StopFirst;
 import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ChangeSetBuilder;
 import dev.muster.manager.state.ClusterState;
 import java.time.Duration;
@@ -119,7 +120,11 @@ final class MovePass {
             return;
         }
         var others = others(service, task);
-        boolean mayWait = Mode.of(service) == Mode.REPLICATED && TaskStates.up(task) && isReplaced(service, task);
+        // While a volume is held, a successor cannot be prepared.
+        boolean mayWait = Mode.of(service) == Mode.REPLICATED
+                && TaskStates.up(task)
+                && isReplaced(service, task)
+                && !VolumeRecords.held(state, state.revision(task), task.getSlot(), task.getNodeId());
         boolean startsFirst = service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST;
         if (!mayWait) {
             stopFirst(service, task, others, reason);

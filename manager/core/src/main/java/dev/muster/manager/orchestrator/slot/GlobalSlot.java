@@ -1,5 +1,6 @@
 package dev.muster.manager.orchestrator.slot;
 
+import dev.muster.api.CsiLabel;
 import dev.muster.api.Kind;
 import dev.muster.api.Node;
 import dev.muster.api.Service;
@@ -54,8 +55,11 @@ public record GlobalSlot(Service service, Slot slot, Optional<Node> node, boolea
         var wanted = GlobalNodes.of(state, service);
         for (var nodeId : nodeIds) {
             var node = state.node(nodeId);
-            boolean fits =
-                    !service.hasStopped() && !NodeEligibility.evicts(node) && wanted.contains(node.orElseThrow());
+            // A drained node still needs its CSI drivers, to unmount the volumes of the tasks that leave it.
+            boolean evicts = CsiLabel.isDriver(service.getSpec())
+                    ? NodeEligibility.unreachable(node)
+                    : NodeEligibility.evicts(node);
+            boolean fits = !service.hasStopped() && !evicts && wanted.contains(node.orElseThrow());
             action.accept(new GlobalSlot(service, Slot.global(service.getId(), nodeId), node, fits));
         }
     }

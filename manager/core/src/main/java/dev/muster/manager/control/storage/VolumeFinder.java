@@ -1,0 +1,147 @@
+package dev.muster.manager.control.storage;
+
+import dev.muster.api.TaskState;
+import dev.muster.api.Volume;
+import dev.muster.api.container.MountRules;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumeGroup;
+import dev.muster.rpc.RpcCode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the volume that a user names. A volume without a record is given one, which is not stored yet. One thread. */
+final class VolumeFinder {
+    private final ClusterState state;
+    private final Instant now;
+    private final Map<String, List<VolumeGroup.Use>> uses;
+
+    VolumeFinder(ClusterState state, Instant now) {
+        this.state = state;
+        this.now = now;
+        this.uses = VolumeGroup.uses(state);
+    }
+
+    VolumeGroup group(Volume volume) {
+        return VolumeGroup.of(state, uses, volume.getName(), volume.getHome());
+    }
+
+    Volume recorded(String id) {
+        return Optional.ofNullable(state.volumes().get(id))
+                .orElseThrow(() -> new ControlFailure(
+                        RpcCode.NOT_FOUND, "volume " + id + " has no record: muster volume status lists them"));
+    }
+
+    /** @param nodeId empty if the user names none */
+    Volume existing(String name, String nodeId) {
+        return find(name, nodeId)
+                .orElseThrow(() -> new ControlFailure(
+                        RpcCode.NOT_FOUND,
+                        (nodeId.isEmpty() ? "no node has" : Operations.hostname(state, nodeId) + " has no")
+                                + " data in a local volume " + name));
+    }
+
+    private Optional<Volume> find(String name, String nodeId) {
+        if (!nodeId.isEmpty()) {
+            return on(name, nodeId);
+        }
+        var recorded = Optional.ofNullable(state.volumes().get(name))
+                .filter(volume -> !volume.getHome().isEmpty());
+        if (recorded.isPresent()) {
+            return recorded;
+        }
+        // Data beside that of its tasks is older.
+        var used = uses.getOrDefault(name, List.of()).stream()
+                .map(VolumeGroup.Use::nodeId)
+                .filter(id -> has(name, id))
+                .distinct()
+                .toList();
+        var nodes = used.isEmpty() ? List.copyOf(state.nodesWithVolume(name)) : used;
+        if (nodes.size() > 1) {
+            throw ControlFailure.precondition("several nodes have a volume " + name + " of their own ("
+                    + nodes.stream()
+                            .map(id -> Operations.hostname(state, id))
+                            .sorted()
+                            .limit(5)
+                            .collect(Collectors.joining(", "))
+                    + "). It cannot be moved; to back up or restore one, give --node");
+        }
+        return nodes.stream().findFirst().flatMap(id -> on(name, id));
+    }
+
+    /** The volume on this node, if there is one. */
+    Optional<Volume> on(String name, String nodeId) {
+        return VolumeRecords.on(state, name, nodeId)
+                .filter(volume -> !volume.getHome().isEmpty())
+                .or(() -> {
+                    var named = state.volumes().getOrDefault(name, blank(name, name));
+                    boolean single = named.getHome().isEmpty()
+                            && uses.getOrDefault(name, List.of()).stream()
+                                    .allMatch(use -> use.single().contains(name));
+                    var ownId = VolumeRecords.ownId(name, nodeId);
+                    var volume = state.volumes().getOrDefault(ownId, single ? named : blank(ownId, name));
+                    return Optional.of(Operations.homed(state, volume.toBuilder(), nodeId, now)
+                                    .build())
+                            .filter(_ -> has(name, nodeId));
+                });
+    }
+
+    private boolean has(String name, String nodeId) {
+        return state.nodesWithVolume(name).contains(nodeId)
+                || VolumeRecords.users(state, List.of(name), nodeId).stream()
+                        .anyMatch(task -> task.getStatus().getState() == TaskState.TASK_RUNNING);
+    }
+
+    /** The repository may have backups of a volume that has neither data nor a record. */
+    Volume toRestore(String name, String nodeId) {
+        return Optional.ofNullable(state.volumes().get(VolumeRecords.ownId(name, nodeId)))
+                .or(() -> find(name, ""))
+                .or(() -> Optional.ofNullable(state.volumes().get(name)))
+                .orElseGet(() -> valid(name));
+    }
+
+    /** For a volume that does not exist yet. */
+    Volume fresh(String name) {
+        if (!state.nodesWithVolume(name).isEmpty()
+                || Stream.ofNullable(state.volumes().get(name))
+                        .anyMatch(volume -> !volume.getHome().isEmpty())) {
+            throw ControlFailure.exists("volume " + name + " exists: choose another name");
+        }
+        return state.volumes().getOrDefault(name, valid(name));
+    }
+
+    /** The volumes for which tasks would wait if the node were drained. */
+    List<Volume> boundTo(String nodeId) {
+        return uses.entrySet().stream()
+                .filter(entry ->
+                        entry.getValue().stream().anyMatch(use -> use.single().contains(entry.getKey())))
+                .filter(entry -> Optional.ofNullable(state.volumes().get(entry.getKey()))
+                        .filter(volume -> !volume.getHome().isEmpty())
+                        .map(volume -> volume.getHome().equals(nodeId))
+                        .orElseGet(() -> entry.getValue().stream()
+                                .anyMatch(use -> use.nodeId().equals(nodeId)
+                                        || (use.nodeId().isEmpty()
+                                                && state.nodesWithVolume(entry.getKey())
+                                                        .equals(Set.of(nodeId))))))
+                .flatMap(entry -> on(entry.getKey(), nodeId).stream())
+                .toList();
+    }
+
+    private static Volume valid(String name) {
+        MountRules.problemOfVolume(name, "", Map.of()).ifPresent(problem -> {
+            throw ControlFailure.invalid(problem);
+        });
+        return blank(name, name);
+    }
+
+    private static Volume blank(String id, String name) {
+        return Volume.newBuilder().setId(id).setName(name).build();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.muster.manager.control.storage;
+
+import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.ListStorageRequest;
+import dev.muster.api.ListStorageResponse;
+import dev.muster.api.MoveNodeVolumesRequest;
+import dev.muster.api.MoveVolumeRequest;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.StorageResponse;
+import dev.muster.api.Volume;
+import dev.muster.manager.control.request.Lookup;
+import dev.muster.manager.control.request.Transactions;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.storage.VolumePolicies;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** The {@link dev.muster.api.StorageCalls} about volumes. A call only begins an operation; the leader's loops go on with it. */
+public final class VolumeOperations {
+    /** After the restore of a cluster, its lost nodes count as down within this time. */
+    private static final Duration UNDECIDED = Duration.ofSeconds(40);
+
+    private final Transactions transactions;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+
+    public VolumeOperations(Transactions transactions, InstantSource clock, RandomGenerator random) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    public ListStorageResponse list(ListStorageRequest request) {
+        var state = transactions.read();
+        var response =
+                ListStorageResponse.newBuilder().addAllVolumes(state.volumes().values());
+        // Commands may have passwords in them.
+        Operations.all(state)
+                .forEach(operation ->
+                        response.addOperations(operation.toBuilder().clearBefore()));
+        var cluster = Lookup.cluster(state);
+        if (cluster.hasBackupTarget()) {
+            response.setTarget(
+                    cluster.getBackupTarget().toBuilder().clearVolumes().clearState());
+        }
+        Stream.concat(
+                        state.volumes().values().stream()
+                                .flatMap(volume -> Stream.of(
+                                        volume.getHome(), volume.getStandby().getNodeId())),
+                        state.operations().values().stream()
+                                .flatMap(operation -> Stream.of(operation.getFrom(), operation.getTo())))
+                .flatMap(id -> state.node(id).stream())
+                .toList()
+                .forEach(node -> {
+                    response.putHostnames(node.getId(), node.getDescription().getHostname());
+                    if (NodeEligibility.unreachable(Optional.of(node))) {
+                        response.addDown(node.getId());
+                    }
+                });
+        var now = clock.instant();
+        return response.addAllOverdue(state.volumes().values().stream()
+                        .filter(volume -> VolumePolicies.overdue(volume, now))
+                        .map(Volume::getId)
+                        .toList())
+                .build();
+    }
+
+    public StorageResponse backup(BackupVolumeRequest request) {
+        return commit("BackupVolume", requests -> requests.backup(request));
+    }
+
+    public StorageResponse move(MoveVolumeRequest request) {
+        return commit("MoveVolume", requests -> requests.move(request));
+    }
+
+    public StorageResponse moveAll(MoveNodeVolumesRequest request) {
+        Consumer<StorageRequests> move = requests -> requests.moveAll(request);
+        return request.getDryRun()
+                ? decide(transactions.read(), new ChangeSetBuilder(clock.instant(), "MoveNodeVolumes"), move)
+                : commit("MoveNodeVolumes", move);
+    }
+
+    public StorageResponse restore(RestoreVolumeRequest request) {
+        if (request.getMissing()) {
+            transactions.await(
+                    state -> StorageRequests.undecided(state).findAny().isEmpty(), UNDECIDED);
+        }
+        return commit("RestoreVolume", requests -> requests.restore(request));
+    }
+
+    public StorageResponse promote(PromoteVolumeRequest request) {
+        return commit("PromoteVolume", requests -> requests.promote(request));
+    }
+
+    public StorageResponse forget(ForgetVolumeRequest request) {
+        return commit("ForgetVolume", requests -> requests.forget(request));
+    }
+
+    public StorageResponse cancel(CancelStorageOperationRequest request) {
+        return commit("CancelStorageOperation", requests -> requests.cancel(request));
+    }
+
+    private StorageResponse commit(String origin, Consumer<StorageRequests> request) {
+        return transactions.commit(origin, (state, changes) -> decide(state, changes, request));
+    }
+
+    private StorageResponse decide(ClusterState state, ChangeSetBuilder changes, Consumer<StorageRequests> request) {
+        var requests = new StorageRequests(state, changes, random);
+        request.accept(requests);
+        return requests.response();
+    }
+}

@@ -1,0 +1,161 @@
+package dev.muster.manager.recovery;
+
+import dev.muster.api.Cluster;
+import dev.muster.api.Repository;
+import dev.muster.api.SavedState;
+import dev.muster.api.StorageFailure;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.control.backup.StateRecords;
+import dev.muster.manager.control.request.ControlFailure;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Saves the cluster's state on one manager when that is due, and on the leader also sends it to the backup target. A failure
+ * is recorded in the cluster, and the step is tried again. One thread.
+ */
+public final class StateSaves {
+    private static final System.Logger LOG = System.getLogger(StateSaves.class.getName());
+    private static final Duration INTERVAL = Duration.ofHours(6);
+    private static final Duration RETRY = Duration.ofMinutes(5);
+
+    /** A manager that has just started has more urgent work, and may still be reading its log. */
+    private static final Duration START_DELAY = Duration.ofMinutes(1);
+
+    /** Adds a file to a repository; throws {@link ControlFailure}. */
+    public interface Sender {
+        void send(Repository repository, Path file, String clusterId, String manager, Instant at);
+    }
+
+    private final SavedStates files;
+    private final StateRecords records;
+    private final Sender sender;
+    private final String nodeId;
+    private final String hostname;
+    private final InstantSource clock;
+    private final Instant started;
+
+    private Instant saveFailed = Instant.MIN;
+    private boolean unsent;
+    private String logged = "";
+
+    public StateSaves(
+            SavedStates files,
+            StateRecords records,
+            Sender sender,
+            String nodeId,
+            String hostname,
+            InstantSource clock) {
+        this.files = files;
+        this.records = records;
+        this.sender = sender;
+        this.nodeId = nodeId;
+        this.hostname = hostname;
+        this.clock = clock;
+        this.started = clock.instant();
+    }
+
+    /**
+     * Does what is due. Asks other managers only then, and throws {@link ControlFailure} if they do not answer.
+     *
+     * @param cluster as this manager knows it
+     */
+    public void pass(Cluster cluster, boolean leads) {
+        var target = cluster.getBackupTarget();
+        boolean justSet = Timestamps.instant(target.getSetAt()).isAfter(started);
+        if (isWithin(START_DELAY, started) && !justSet) {
+            return;
+        }
+        if (!isWithin(RETRY, saveFailed)) {
+            unsent |= saveIfDue();
+        }
+        unsent &= leads && cluster.hasBackupTarget();
+        if (leads
+                && cluster.hasBackupTarget()
+                && (unsent
+                        || target.hasStateFailure()
+                        || !isWithin(INTERVAL, Timestamps.instant(target.getStateSentAt())))
+                && !isWithin(RETRY, Timestamps.instant(target.getStateFailure().getAt()))) {
+            send().ifPresent(this::log);
+        }
+    }
+
+    /** Either way, so that a clock that was set back delays nothing for long. */
+    private boolean isWithin(Duration span, Instant then) {
+        var now = clock.instant();
+        return then.isAfter(now.minus(span)) && then.isBefore(now.plus(span));
+    }
+
+    private boolean saveIfDue() {
+        var saved = SavedState.newBuilder().setManager(hostname);
+        try {
+            var newest = files.newest();
+            if (newest.filter(at -> isWithin(INTERVAL, at)).isPresent()) {
+                return false;
+            }
+            newest.map(Timestamps::of).ifPresent(saved::setAt);
+            var at = clock.instant();
+            files.save(records.read(), at);
+            saved.setAt(Timestamps.of(at));
+        } catch (IOException e) {
+            saveFailed = clock.instant();
+            saved.setFailure(failure(e));
+            log("the cluster's state was not saved: " + saved.getFailure().getMessage());
+        }
+        records.saved(nodeId, saved.build());
+        return !saved.hasFailure();
+    }
+
+    /** Sends the state now. Returns why that failed, if it did. */
+    public Optional<String> send() {
+        var state = records.read();
+        var cluster = state.cluster().orElseThrow();
+        if (!cluster.hasBackupTarget()) {
+            return Optional.of("the cluster has no backup target: set one with 'muster backup target ADDRESS'");
+        }
+        var target = cluster.getBackupTarget();
+        var at = clock.instant();
+        unsent = false;
+        try {
+            var file = files.outgoing(state, at);
+            try {
+                sender.send(target.getState(), file, cluster.getId(), hostname, at);
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException | ControlFailure e) {
+            var failure = failure(e);
+            records.sent(target, stored -> stored.setStateFailure(failure));
+            return Optional.of("the cluster's state was not sent to the backup target: " + failure.getMessage());
+        }
+        records.sent(target, stored -> stored.setStateSentAt(Timestamps.of(at)).clearStateFailure());
+        logged = "";
+        return Optional.empty();
+    }
+
+    /** An interrupt means that the manager stops, which is no failure to record. */
+    private StorageFailure failure(Exception cause) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw ControlFailure.unavailable("the manager stops");
+        }
+        var message = cause instanceof FileSystemException ? cause.toString() : String.valueOf(cause.getMessage());
+        return StorageFailure.newBuilder()
+                .setAt(Timestamps.of(clock.instant()))
+                .setNode(hostname)
+                .setMessage(message)
+                .build();
+    }
+
+    private void log(String problem) {
+        if (!problem.equals(logged)) {
+            logged = problem;
+            LOG.log(System.Logger.Level.WARNING, "{0}", problem);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.muster.manager.scheduler;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.LetterCase;
+import dev.muster.api.Node;
+import dev.muster.api.RoughDuration;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the records of a task's volumes say about its place. A recorded home wins over what nodes report, which may be
+ * an older copy. Pure.
+ *
+ * @param records of those volumes that only this task of its service uses
+ */
+record RecordedHome(ClusterState state, List<Volume> records) {
+    /** @param lastNode where the task's slot was last; a volume with a record of its own there is not the recorded one */
+    static RecordedHome of(ClusterState state, List<String> names, String lastNode) {
+        return new RecordedHome(
+                state,
+                names.stream()
+                        .filter(name -> !state.volumes().containsKey(VolumeRecords.ownId(name, lastNode)))
+                        .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                        .filter(volume -> !volume.getHome().isEmpty()
+                                || !volume.getHeldBy().isEmpty())
+                        .toList());
+    }
+
+    Optional<Node> node() {
+        return records.stream().findFirst().flatMap(volume -> state.node(volume.getHome()));
+    }
+
+    boolean has(String name, String nodeId) {
+        return records.stream()
+                .anyMatch(volume ->
+                        volume.getName().equals(name) && volume.getHome().equals(nodeId));
+    }
+
+    /** Why the task cannot be placed anywhere now. */
+    Optional<String> obstacle() {
+        return records.stream()
+                .flatMap(volume -> held(volume).stream())
+                .findFirst()
+                .or(() -> records.stream()
+                        .flatMap(volume -> lost(volume).stream())
+                        .findFirst())
+                .or(this::apart);
+    }
+
+    private Optional<String> held(Volume volume) {
+        return Optional.ofNullable(state.operations().get(volume.getHeldBy()))
+                .map(operation -> "volume " + volume.getName() + " is held for the "
+                        + StorageOperations.title(
+                                operation,
+                                id -> state.node(id).map(FilterDetails::name).orElse(id)));
+    }
+
+    private Optional<String> lost(Volume volume) {
+        var home = state.node(volume.getHome());
+        if (!NodeEligibility.unreachable(home)) {
+            return Optional.empty();
+        }
+        var name = volume.getName();
+        var where = "volume " + name + " is on " + volume.getHomeName() + ", which is "
+                + (home.isPresent() ? "down" : "removed") + "; ";
+        var lostAt = home.map(node -> Timestamps.instant(node.getStatus().getSince()));
+        var standby = state.node(volume.getStandby().getNodeId());
+        if (!NodeEligibility.unreachable(standby)) {
+            return Optional.of(where + FilterDetails.name(standby.orElseThrow()) + " has a copy from "
+                    + before(volume.getStandby().getAt(), lostAt) + ": muster volume promote " + name);
+        }
+        if (volume.getBackupsCount() > 0) {
+            return Optional.of(where + "there is a backup from "
+                    + before(volume.getBackupsList().getLast().getAt(), lostAt) + ": muster volume restore " + name);
+        }
+        // Without a copy, the usual explanation of a node that is down says all.
+        return home.isPresent()
+                ? Optional.empty()
+                : Optional.of(where + "to start without its data: muster volume forget " + name);
+    }
+
+    private static String before(Timestamp time, Optional<Instant> lostAt) {
+        return lostAt.map(
+                        lost -> LetterCase.lower(RoughDuration.words(Duration.between(Timestamps.instant(time), lost)))
+                                + " earlier")
+                .orElse(Instant.ofEpochSecond(time.getSeconds()).toString());
+    }
+
+    private Optional<String> apart() {
+        return records.stream()
+                .filter(volume -> !volume.getHome().equals(records.getFirst().getHome()))
+                .findFirst()
+                .map(other -> "volume " + other.getName() + " is on " + other.getHomeName() + ", but volume "
+                        + records.getFirst().getName() + " is on "
+                        + records.getFirst().getHomeName() + ": muster volume move " + other.getName() + " "
+                        + records.getFirst().getHomeName());
+    }
+}

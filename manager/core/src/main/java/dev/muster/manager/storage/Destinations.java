@@ -1,0 +1,128 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.Node;
+import dev.muster.api.Service;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.manager.placement.Constraints;
+import dev.muster.manager.placement.FreeResources;
+import dev.muster.manager.placement.HostAccess;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Judges nodes as the home of volumes, and remembers what earlier choices will need there. One thread. */
+public final class Destinations {
+    private static final Duration LISTED_AFTER_MOVE = Duration.ofSeconds(30);
+
+    private final ClusterState state;
+    private final Instant now;
+    private final Map<String, List<VolumeGroup.Use>> planned = new HashMap<>();
+
+    public Destinations(ClusterState state, Instant now) {
+        this.state = state;
+        this.now = now;
+    }
+
+    /**
+     * The node with the fewest tasks that can take the volumes.
+     *
+     * @param arriving the volumes of the group that are to be put there
+     */
+    public Optional<String> choose(VolumeGroup group, Collection<String> arriving, String except) {
+        return state.nodes().values().stream()
+                .filter(node -> !node.getId().equals(except)
+                        && obstacle(group, arriving, node).isEmpty())
+                .map(Node::getId)
+                .min(Comparator.comparingInt(id -> state.load(id).activeTasks()
+                        + planned.getOrDefault(id, List.of()).size()));
+    }
+
+    /** Why {@link #choose} finds no node. */
+    public String explain(VolumeGroup group, Collection<String> arriving, String except) {
+        var reasons = state.nodes().values().stream()
+                .filter(node -> !node.getId().equals(except))
+                .flatMap(node -> obstacle(group, arriving, node).stream())
+                .limit(3)
+                .toList();
+        return reasons.isEmpty() ? "there is no other node" : "no node can take it: " + String.join("; ", reasons);
+    }
+
+    public void plan(VolumeGroup group, String nodeId) {
+        planned.computeIfAbsent(nodeId, _ -> new ArrayList<>()).addAll(group.uses());
+    }
+
+    /** Why the services of the group could not run on the node with these volumes. */
+    public Optional<String> obstacle(VolumeGroup group, Collection<String> arriving, Node node) {
+        var host = Operations.hostname(state, node.getId());
+        return Operations.obstacle(state, node.getId())
+                .or(() -> NodeEligibility.takesTasks(node)
+                        ? Optional.empty()
+                        : Optional.of(host + " is not available for new tasks"))
+                .or(() -> group.uses().stream()
+                        .flatMap(use -> unfit(use.service(), node).stream())
+                        .findFirst()
+                        .map(reason -> host + reason))
+                .or(() -> hasRoom(group, node)
+                        ? Optional.empty()
+                        : Optional.of(host + " does not have the resources that the tasks reserve"))
+                .or(() -> arriving.stream()
+                        .filter(name -> hasOwn(name, node.getId()))
+                        .findFirst()
+                        .map(name -> host + " has a volume " + name
+                                + " of its own; if it is not needed, run muster volume rm " + name + " there"));
+    }
+
+    /** A node lists a volume for a few seconds after it has set it aside. */
+    private boolean hasOwn(String name, String nodeId) {
+        return state.nodesWithVolume(name).contains(nodeId)
+                && state.operations().values().stream()
+                        .noneMatch(one -> one.getFrom().equals(nodeId)
+                                && one.getStep() == StorageOperation.Step.DONE
+                                && one.getType() == StorageOperation.Type.MOVE
+                                && Timestamps.instant(one.getStepAt())
+                                        .plus(LISTED_AFTER_MOVE)
+                                        .isAfter(now)
+                                && StorageOperations.names(one).contains(name));
+    }
+
+    private static Optional<String> unfit(Service service, Node node) {
+        var task = service.getSpec().getTask();
+        var name = service.getSpec().getAnnotations().getName();
+        if (!Platforms.fits(task.getPlacement().getPlatformsList(), node)) {
+            return Optional.of(" cannot run the image of service " + name);
+        }
+        if (HostAccess.isWanted(task) && !HostAccess.fits(task, node)) {
+            return Optional.of(" does not allow the privileges of service " + name);
+        }
+        return Constraints.of(task.getPlacement().getConstraintsList()).all().stream()
+                .filter(constraint -> !constraint.matches(node))
+                .findFirst()
+                .map(constraint -> " does not meet " + constraint + " of service " + name);
+    }
+
+    private boolean hasRoom(VolumeGroup group, Node node) {
+        var free = FreeResources.of(node);
+        free.take(state.load(node.getId()).nanoCpus(), state.load(node.getId()).memoryBytes());
+        var uses = new ArrayList<>(planned.getOrDefault(node.getId(), List.of()));
+        uses.addAll(group.uses());
+        for (var use : uses) {
+            var reserved = use.service().getSpec().getTask().getResources().getReservations();
+            if (!free.covers(reserved)) {
+                return false;
+            }
+            free.take(reserved.getNanoCpus(), reserved.getMemoryBytes());
+        }
+        return true;
+    }
+}

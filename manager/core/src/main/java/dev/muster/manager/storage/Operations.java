@@ -1,0 +1,145 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.Ids;
+import dev.muster.api.Repository;
+import dev.muster.api.RetireWork;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.TaskCommand;
+import dev.muster.api.TaskState;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.WorkVolume;
+import dev.muster.manager.placement.NodeEligibility;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes operations, and finds those that are under way. Pure. */
+public final class Operations {
+    private static final Comparator<StorageOperation> BY_AGE = Comparator.comparing(
+                    (StorageOperation one) -> Timestamps.instant(one.getMeta().getCreatedAt()))
+            .thenComparing(StorageOperation::getId);
+
+    private Operations() {}
+
+    /** Oldest first. */
+    public static List<StorageOperation> all(ClusterState state) {
+        return state.operations().values().stream().sorted(BY_AGE).toList();
+    }
+
+    public static List<StorageOperation> active(ClusterState state) {
+        return all(state).stream().filter(one -> !StorageOperations.ended(one)).toList();
+    }
+
+    public static Stream<String> volumeIds(StorageOperation operation) {
+        return operation.getVolumesList().stream().map(WorkVolume::getId);
+    }
+
+    public static StorageOperation.Builder of(
+            StorageOperation.Type type, List<Volume> volumes, RandomGenerator random, Instant now) {
+        var operation = StorageOperation.newBuilder()
+                .setId(Ids.create(random))
+                .setType(type)
+                .setStepAt(Timestamps.of(now));
+        for (var volume : volumes) {
+            operation
+                    .addVolumesBuilder()
+                    .setId(volume.getId())
+                    .setSeries(volume.getId())
+                    .setName(volume.getName())
+                    .setLive(volume.getPolicy().getLive())
+                    .putAllKeep(volume.getPolicy().getKeepMap());
+        }
+        return operation;
+    }
+
+    /** A backup of volumes with the same home. */
+    public static StorageOperation.Builder backup(
+            ClusterState state, List<Volume> volumes, RandomGenerator random, Instant now) {
+        var operation = of(StorageOperation.Type.BACKUP, volumes, random, now)
+                .setFrom(volumes.getFirst().getHome());
+        return operation.addAllBefore(commands(state, operation.build()));
+    }
+
+    private static List<TaskCommand> commands(ClusterState state, StorageOperation backup) {
+        return VolumeRecords.users(state, StorageOperations.names(backup), backup.getFrom()).stream()
+                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .map(task -> TaskCommand.newBuilder()
+                        .setTaskId(task.getId())
+                        .setCommand(state.service(task.getServiceId())
+                                .orElseThrow()
+                                .getSpec()
+                                .getAnnotations()
+                                .getLabelsOrDefault(VolumePolicies.BEFORE, ""))
+                        .build())
+                .filter(command -> !command.getCommand().isBlank())
+                .toList();
+    }
+
+    static StorageOperation retire(
+            List<WorkVolume> volumes, String nodeId, RetireWork.Builder work, RandomGenerator random, Instant now) {
+        return of(StorageOperation.Type.RETIRE, List.of(), random, now)
+                .addAllVolumes(volumes)
+                .setTo(nodeId)
+                .setRetire(work)
+                .setStep(StorageOperation.Step.COPYING)
+                .build();
+    }
+
+    /** Why a node cannot work on volumes now, such as "node-2 is down". */
+    public static Optional<String> obstacle(ClusterState state, String nodeId) {
+        var node = state.node(nodeId);
+        if (node.isEmpty()) {
+            return Optional.of("its node is removed");
+        }
+        if (NodeEligibility.unreachable(node)) {
+            return Optional.of(hostname(state, nodeId) + " is down");
+        }
+        return node.get().getDescription().getFeatureLevel() < FeatureLevels.STORAGE
+                ? Optional.of(hostname(state, nodeId) + " runs an earlier version: upgrade it")
+                : Optional.empty();
+    }
+
+    public static String hostname(ClusterState state, String nodeId) {
+        return state.node(nodeId)
+                .map(node -> node.getDescription().getHostname())
+                .filter(name -> !name.isEmpty())
+                .orElse(nodeId);
+    }
+
+    /** The record with the node as its home. */
+    public static Volume.Builder homed(ClusterState state, Volume.Builder volume, String nodeId, Instant now) {
+        return volume.setHome(nodeId)
+                .setHomeName(hostname(state, nodeId))
+                .setHomedAt(Timestamps.of(now))
+                .setGeneration(volume.getGeneration() + 1);
+    }
+
+    /** The records that change when the cluster gets this repository: they list the backups that are there. */
+    public static List<Volume> withRepository(ClusterState state, Repository repository) {
+        return state.volumes().values().stream()
+                .flatMap(volume -> {
+                    var there = Stream.concat(volume.getBackupsList().stream(), volume.getElsewhereList().stream())
+                            .collect(Collectors.partitioningBy(
+                                    backup -> backup.getRepository().equals(repository.getAddress())));
+                    return Stream.of(volume.toBuilder()
+                                    .clearBackups()
+                                    .addAllBackups(there.getOrDefault(true, List.of()))
+                                    .clearElsewhere()
+                                    .addAllElsewhere(there.getOrDefault(false, List.of()).stream()
+                                            .limit(OperationStep.MAX_BACKUPS)
+                                            .toList())
+                                    .build())
+                            .filter(next -> !next.equals(volume));
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,193 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.ChangeSet;
+import dev.muster.api.Kind;
+import dev.muster.api.NodeState;
+import dev.muster.api.Service;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumePolicy;
+import dev.muster.manager.loop.ControlLoop;
+import dev.muster.manager.loop.Decision;
+import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.schedule.Schedule;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
+import dev.muster.manager.state.Touched;
+import dev.muster.manager.state.TouchedPart;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the records of volumes true. A volume with a policy gets its record when a task has run on it. The policy
+ * follows the service's labels. A record ends when neither data nor backups are left.
+ */
+final class RecordReconciler implements ControlLoop {
+    /** Nodes report their volumes with their heartbeats: a new home needs time to say that it has one. */
+    private static final Duration REPORTED_WITHIN = Duration.ofMinutes(2);
+
+    @Override
+    public String name() {
+        return "storage-records";
+    }
+
+    @Override
+    public Decision decide(ClusterState state, Instant now, RandomGenerator random, Touched touched) {
+        if (state.featureLevel() < FeatureLevels.STORAGE) {
+            return Decision.NOTHING;
+        }
+        boolean all = touched.everything() || touched.touches(TouchedPart.FEATURE_LEVEL);
+        var next = new TreeMap<String, Volume>();
+        var decision = Decision.NOTHING;
+        if (all
+                || Stream.of(Kind.KIND_SERVICE, Kind.KIND_NODE, Kind.KIND_VOLUME, Kind.KIND_OPERATION)
+                        .anyMatch(touched::touches)) {
+            var busy = Operations.active(state).stream()
+                    .filter(one -> one.getType() != StorageOperation.Type.RETIRE)
+                    .flatMap(Operations::volumeIds)
+                    .collect(Collectors.toSet());
+            for (var volume : state.volumes().values()) {
+                boolean follows = all
+                        || touched.ids(Kind.KIND_SERVICE)
+                                .contains(volume.getPolicy().getServiceId());
+                var reviewed = follows ? withPolicy(volume, wanted(state, volume), now) : volume;
+                if (busy.contains(volume.getId()) || !isEmpty(state, volume)) {
+                    next.put(volume.getId(), reviewed);
+                } else if (reportedBy(volume).isAfter(now)) {
+                    next.put(volume.getId(), reviewed);
+                    decision = decision.orWakeAt(reportedBy(volume));
+                } else if (reviewed.hasPolicy()
+                        || reviewed.getBackupsCount() + reviewed.getElsewhereCount() > 0
+                        || reviewed.hasStandby()) {
+                    next.put(volume.getId(), reviewed.toBuilder().clearHome().build());
+                } else {
+                    decision = decision.with(
+                            new ChangeSetBuilder(now, name()).delete(volume).build());
+                }
+            }
+        }
+        // A record that was forgotten, or has lost its policy, may be wanted by any service.
+        boolean anyService = all
+                || touched.ids(Kind.KIND_VOLUME).stream()
+                        .map(id -> state.volumes().get(id))
+                        .anyMatch(volume -> volume == null || !volume.hasPolicy());
+        for (var id : anyService ? state.services().keySet() : touched.services()) {
+            state.service(id)
+                    .filter(service -> !service.getPendingDelete() && VolumePolicies.anyIn(service.getSpec()))
+                    .ifPresent(service -> adopt(state, service, now, next));
+        }
+        return decision.and(Decision.propose(
+                next.values().stream().map(volume -> write(state, volume, now)).toList()));
+    }
+
+    private ChangeSet write(ClusterState state, Volume volume, Instant now) {
+        var changes = new ChangeSetBuilder(now, name());
+        var before = state.volumes().get(volume.getId());
+        return (before == null ? changes.create(volume) : before.equals(volume) ? changes : changes.update(volume))
+                .build();
+    }
+
+    private static Instant reportedBy(Volume volume) {
+        return Timestamps.instant(volume.getHomedAt()).plus(REPORTED_WITHIN);
+    }
+
+    /** Whether the data is known to be deleted. A home that is lost says nothing. */
+    private static boolean isEmpty(ClusterState state, Volume volume) {
+        var home = volume.getHome();
+        return home.isEmpty()
+                || (!state.nodesWithVolume(volume.getName()).contains(home)
+                        && state.node(home)
+                                .filter(node -> node.getStatus().getState() == NodeState.NODE_READY)
+                                .isPresent()
+                        && VolumeRecords.users(state, List.of(volume.getName()), home)
+                                .isEmpty());
+    }
+
+    private static Optional<VolumePolicy> wanted(ClusterState state, Volume volume) {
+        return state.service(volume.getPolicy().getServiceId())
+                .filter(service -> !service.getPendingDelete())
+                .flatMap(service -> state.revision(service.getId(), service.getRevision()))
+                .map(revision -> VolumePolicies.of(revision, volume.getPolicy().getSlot())
+                        .get(volume.getName()));
+    }
+
+    private static Volume withPolicy(Volume volume, Optional<VolumePolicy> wanted, Instant now) {
+        var next = volume.toBuilder();
+        var schedule = wanted.map(VolumePolicy::getSchedule).orElse("");
+        if (schedule.isEmpty()) {
+            next.clearBackupDueAt();
+        } else if (!schedule.equals(volume.getPolicy().getSchedule())) {
+            next.setBackupDueAt(Timestamps.of(Schedule.parse(schedule).next(now)));
+        }
+        if (wanted.filter(VolumePolicy::hasStandby).isEmpty()) {
+            next.clearStandbyFailure();
+        }
+        var since = volume.hasPolicy() ? volume.getPolicy().getSince() : Timestamps.of(now);
+        wanted.ifPresentOrElse(policy -> next.setPolicy(policy.toBuilder().setSince(since)), next::clearPolicy);
+        return next.build();
+    }
+
+    /** Gives the volumes of the service's tasks their records, homes and policies, as far as they have none. */
+    private static void adopt(ClusterState state, Service service, Instant now, Map<String, Volume> next) {
+        var revision = state.revision(service.getId(), service.getRevision()).orElseThrow();
+        for (var task : state.tasksByService(service.getId())) {
+            boolean runs = task.getStatus().getState() == TaskState.TASK_RUNNING && TaskStates.active(task);
+            if (!runs && task.getStatus().getState() != TaskState.TASK_COMPLETE) {
+                continue;
+            }
+            var nodeId = task.getNodeId();
+            var used = VolumeRecords.names(state.revision(task), task.getSlot())
+                    .filter(name -> VolumeRecords.on(state, name, nodeId)
+                            .filter(volume ->
+                                    volume.hasPolicy() && !volume.getHome().isEmpty())
+                            .isEmpty())
+                    .toList();
+            if (used.isEmpty()) {
+                continue;
+            }
+            var single = HomeVolumes.exclusive(service.getSpec(), revision, task.getSlot());
+            VolumePolicies.of(revision, task.getSlot()).forEach((name, policy) -> {
+                if (used.contains(name) && (runs || state.nodesWithVolume(name).equals(Set.of(nodeId)))) {
+                    var volume = recordOn(state, next, name, nodeId, single.contains(name), now);
+                    // A job that has completed says where the data was, not where it is.
+                    if (runs || volume.getId().equals(name) || !single.contains(name)) {
+                        next.put(
+                                volume.getId(),
+                                volume.hasPolicy() ? volume : withPolicy(volume, Optional.of(policy), now));
+                    }
+                }
+            });
+        }
+    }
+
+    private static Volume recordOn(
+            ClusterState state, Map<String, Volume> next, String name, String nodeId, boolean single, Instant now) {
+        Function<String, Optional<Volume>> known = id -> Optional.ofNullable(next.get(id))
+                .or(() -> Optional.ofNullable(state.volumes().get(id)));
+        var home = known.apply(name).map(Volume::getHome).orElse("");
+        var ownId = VolumeRecords.ownId(name, nodeId);
+        var id = home.equals(nodeId)
+                        || (single && home.isEmpty() && known.apply(ownId).isEmpty())
+                ? name
+                : ownId;
+        var volume = known.apply(id)
+                .orElseGet(() -> Volume.newBuilder().setId(id).setName(name).build());
+        return volume.getHome().isEmpty()
+                ? Operations.homed(state, volume.toBuilder(), nodeId, now).build()
+                : volume;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.Service;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.state.ClusterState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Volumes that have to be on the same node, because tasks use several of them or share them. Finding them reads all
+ * services. Pure.
+ */
+public record VolumeGroup(Set<String> names, List<Use> uses) {
+    /**
+     * The local volumes of one slot.
+     *
+     * @param single those that no other task of the service uses
+     * @param nodeId where its newest task is or was; empty if none had a node
+     */
+    public record Use(Service service, List<String> names, List<String> single, String nodeId) {}
+
+    /** The uses by the name of each of their volumes. */
+    public static Map<String, List<Use>> uses(ClusterState state) {
+        var uses = new TreeMap<String, List<Use>>();
+        for (var service : state.services().values()) {
+            if (service.getPendingDelete()
+                    || !HomeVolumes.hasLocal(service.getSpec().getTask())) {
+                continue;
+            }
+            var revision =
+                    state.revision(service.getId(), service.getRevision()).orElseThrow();
+            var slots = state.slots(service.getId()).values().stream()
+                    .map(Map::values)
+                    .filter(tasks -> tasks.stream().anyMatch(task -> task.getDesiredState() != TaskState.TASK_REMOVE))
+                    .toList();
+            for (var tasks : slots.isEmpty() ? List.<Collection<Task>>of(List.of()) : slots) {
+                long slot = tasks.stream().findFirst().map(Task::getSlot).orElse(1L);
+                var use = new Use(
+                        service,
+                        VolumeRecords.names(revision, slot).distinct().toList(),
+                        HomeVolumes.exclusive(service.getSpec(), revision, slot),
+                        tasks.stream()
+                                .filter(task -> !task.getNodeId().isEmpty())
+                                .max(Comparator.comparing(task ->
+                                        Timestamps.instant(task.getMeta().getCreatedAt())))
+                                .map(Task::getNodeId)
+                                .orElse(""));
+                use.names()
+                        .forEach(name -> uses.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(use));
+            }
+        }
+        return uses;
+    }
+
+    /** The group of a volume. Tasks that have their own volume of that name on another node are not in it. */
+    public static VolumeGroup of(ClusterState state, Map<String, List<Use>> all, String name, String nodeId) {
+        var names = new TreeSet<>(Set.of(name));
+        var uses = new LinkedHashSet<Use>();
+        for (var open = new ArrayDeque<>(names); !open.isEmpty(); ) {
+            var next = open.removeFirst();
+            for (var use : all.getOrDefault(next, List.of())) {
+                boolean here = use.nodeId().isEmpty()
+                        || use.nodeId().equals(nodeId)
+                        || (use.single().contains(next)
+                                && state.volumes().containsKey(next)
+                                && !state.volumes().containsKey(VolumeRecords.ownId(next, use.nodeId())));
+                if (here && uses.add(use)) {
+                    use.single().stream().filter(names::add).forEach(open::add);
+                }
+            }
+        }
+        return new VolumeGroup(names, List.copyOf(uses));
+    }
+
+    /** The records of those volumes that have one home. */
+    public List<Volume> records(ClusterState state) {
+        return names.stream()
+                .flatMap(name -> Stream.ofNullable(state.volumes().get(name)))
+                .toList();
+    }
+}

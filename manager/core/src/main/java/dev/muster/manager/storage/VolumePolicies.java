@@ -1,0 +1,218 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.AuditText;
+import dev.muster.api.Cluster;
+import dev.muster.api.Durations;
+import dev.muster.api.Mount;
+import dev.muster.api.ServiceRevision;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.TaskSpec;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumePolicy;
+import dev.muster.manager.placement.HomeVolumes;
+import dev.muster.manager.schedule.Schedule;
+import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.state.FeatureLevels;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the labels that ask for backups and standby copies. Pure. */
+public final class VolumePolicies {
+    static final String BEFORE = "muster.backup.before";
+
+    private static final String BACKUP = "muster.backup";
+    private static final String KEEP = "muster.backup.keep";
+    private static final String MODE = "muster.backup.mode";
+    private static final String STANDBY = "muster.standby";
+    private static final List<String> LABELS = List.of(BACKUP, KEEP, MODE, STANDBY);
+    private static final String DEFAULT_KEEP = "hourly=24,daily=7,weekly=4,monthly=6";
+    private static final Pattern KEPT =
+            Pattern.compile("(last|hourly|daily|weekly|monthly|yearly) *= *([1-9][0-9]{0,4})");
+    private static final Duration MIN_STANDBY = Duration.ofSeconds(10);
+    private static final Duration MAX_STANDBY = Duration.ofDays(30);
+
+    /** A backup that is merely slow, or fails a few times, needs nobody. */
+    private static final Duration OVERDUE_AFTER = Duration.ofHours(1);
+
+    /** Added to two pauses, so that short pauses allow for a reboot or a slow copy. */
+    private static final Duration STANDBY_LATE_AFTER = Duration.ofMinutes(15);
+
+    private VolumePolicies() {}
+
+    /** Whether a scheduled backup is late, whatever the cause. */
+    public static boolean overdue(Volume volume, Instant now) {
+        return volume.hasBackupDueAt()
+                && !volume.getHome().isEmpty()
+                && Timestamps.instant(volume.getBackupDueAt())
+                        .plus(OVERDUE_AFTER)
+                        .isBefore(now);
+    }
+
+    /** Whether the standby copy is much older than asked for, or still missing, whatever the cause. */
+    public static boolean standbyLate(Volume volume, Instant now) {
+        return volume.getPolicy().hasStandby()
+                && !volume.getHome().isEmpty()
+                && standbyAwaitedSince(volume)
+                        .plus(Durations.duration(volume.getPolicy().getStandby())
+                                .multipliedBy(2))
+                        .plus(STANDBY_LATE_AFTER)
+                        .isBefore(now);
+    }
+
+    /** The time of the standby copy; without one, the time from which the first one could be made. */
+    public static Instant standbyAwaitedSince(Volume volume) {
+        return volume.hasStandby()
+                ? Timestamps.instant(volume.getStandby().getAt())
+                : Collections.max(List.of(
+                        Timestamps.instant(volume.getPolicy().getSince()), Timestamps.instant(volume.getHomedAt())));
+    }
+
+    /** Whether a volume of the service has one of the labels. */
+    static boolean anyIn(ServiceSpec spec) {
+        return labelled(spec.getTask()).findAny().isPresent();
+    }
+
+    private static Stream<Mount> labelled(TaskSpec task) {
+        return task.getContainer().getMountsList().stream()
+                .filter(mount -> LABELS.stream().anyMatch(mount.getVolume()::containsLabels));
+    }
+
+    /** The policies of a slot's volumes, by name. Earlier versions took any label: one that is wrong asks for nothing. */
+    static Map<String, VolumePolicy> of(ServiceRevision revision, long slot) {
+        var policies = new TreeMap<String, VolumePolicy>();
+        labelled(revision.getTask())
+                .filter(mount -> problem(mount).isEmpty())
+                .forEach(mount -> HomeVolumes.name(revision, mount.getSource(), slot)
+                        .ifPresent(name -> policies.putIfAbsent(
+                                name,
+                                read(mount)
+                                        .setServiceId(revision.getServiceId())
+                                        .setSlot(slot)
+                                        .build())));
+        return policies;
+    }
+
+    /** Why labels of the service's volumes cannot be followed. */
+    public static List<String> problems(ServiceSpec spec) {
+        var revision = ServiceRevision.newBuilder().setTask(spec.getTask()).build();
+        var single = HomeVolumes.exclusive(spec, revision, 1);
+        return labelled(spec.getTask())
+                .flatMap(mount -> problem(mount)
+                        .or(() -> {
+                            var name = HomeVolumes.name(revision, mount.getSource(), 1);
+                            if (name.isEmpty()) {
+                                return Optional.of(
+                                        "backups and standby copies need a name that depends on neither the node nor"
+                                                + " the task's id");
+                            }
+                            return mount.getVolume().containsLabels(STANDBY) && !single.contains(name.get())
+                                    ? Optional.of(STANDBY
+                                            + " needs a volume with one home: run one replica or put"
+                                            + " {{.Task.Slot}} into its name, and do not let it start empty")
+                                    : Optional.empty();
+                        })
+                        .map(problem -> "volume "
+                                + (mount.getSource().isEmpty() ? "at " + mount.getTarget() : mount.getSource()) + ": "
+                                + problem)
+                        .stream())
+                .toList();
+    }
+
+    /** What users should know of labels that are accepted. */
+    public static List<String> warnings(ClusterState state, ServiceSpec spec) {
+        var warnings = new ArrayList<String>();
+        for (var mount : spec.getTask().getContainer().getMountsList()) {
+            var labels = mount.getVolume().getLabelsMap();
+            labels.keySet().stream()
+                    .filter(label -> (label.startsWith(BACKUP) || label.startsWith(STANDBY)) && !LABELS.contains(label))
+                    .sorted()
+                    .forEach(label -> warnings.add("the label " + label + " of volume " + mount.getSource()
+                            + " has no effect: volumes have " + String.join(", ", LABELS)));
+            if (labels.containsKey(BACKUP)
+                    && state.cluster().filter(Cluster::hasBackupTarget).isEmpty()) {
+                warnings.add("volume " + mount.getSource()
+                        + " is not backed up until the cluster has a target: muster backup target ADDRESS");
+            }
+        }
+        LABELS.stream()
+                .filter(spec.getAnnotations()::containsLabels)
+                .forEach(label -> warnings.add("the label " + label + " has no effect on service "
+                        + spec.getAnnotations().getName() + ": give it to a volume"));
+        if (anyIn(spec) && state.featureLevel() < FeatureLevels.STORAGE) {
+            warnings.add("backups and standby copies begin when all managers are upgraded");
+        }
+        return warnings;
+    }
+
+    private static Optional<String> problem(Mount mount) {
+        if (!HomeVolumes.isLocal(mount)) {
+            return Optional.of("only named volumes on the disk of a node have backups and standby copies");
+        }
+        try {
+            read(mount);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static VolumePolicy.Builder read(Mount mount) {
+        var policy = VolumePolicy.newBuilder();
+        var labels = new TreeMap<>(mount.getVolume().getLabelsMap());
+        labels.putIfAbsent(KEEP, DEFAULT_KEEP);
+        labels.forEach((label, value) -> {
+            try {
+                switch (label) {
+                    case BACKUP -> {
+                        Schedule.parse(value);
+                        policy.setSchedule(value);
+                    }
+                    case KEEP -> policy.putAllKeep(keep(value));
+                    case MODE -> policy.setLive(live(value));
+                    case STANDBY -> policy.setStandby(Durations.of(standby(value)));
+                    default -> {}
+                }
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        "invalid label " + label + "=" + AuditText.shortened(value) + ": " + e.getMessage(), e);
+            }
+        });
+        return policy;
+    }
+
+    private static Map<String, Integer> keep(String text) {
+        var counts = new TreeMap<String, Integer>();
+        for (var part : text.split(",", -1)) {
+            var kept = KEPT.matcher(part.strip());
+            if (!kept.matches() || counts.put(kept.group(1), Integer.valueOf(kept.group(2))) != null) {
+                throw new IllegalArgumentException(
+                        "write how many to keep of last, hourly, daily, weekly, monthly or yearly, such as "
+                                + DEFAULT_KEEP);
+            }
+        }
+        return counts;
+    }
+
+    private static boolean live(String text) {
+        if (!text.equals("live") && !text.equals("clone")) {
+            throw new IllegalArgumentException("write clone or live");
+        }
+        return text.equals("live");
+    }
+
+    private static Duration standby(String text) {
+        return Durations.parse(text.strip())
+                .filter(pause -> pause.compareTo(MIN_STANDBY) >= 0 && pause.compareTo(MAX_STANDBY) <= 0)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "write the time between two copies, from 10s to 720h, such as 1m"));
+    }
+}

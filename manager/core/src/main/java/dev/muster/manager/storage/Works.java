@@ -1,0 +1,117 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.InstallWork;
+import dev.muster.api.LetterCase;
+import dev.muster.api.Node;
+import dev.muster.api.ReceiveWork;
+import dev.muster.api.SendWork;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.StorageReport;
+import dev.muster.api.StorageWork;
+import dev.muster.manager.state.ClusterState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The work that nodes have in the current step of operations. Pure. */
+public final class Works {
+    private static final int DEFAULT_PORT = 2377;
+    private static final int MAX_ERROR = 1000;
+
+    private Works() {}
+
+    /** A node's work. It has the password of the volumes' repository only while it needs it. */
+    public static List<StorageWork> of(ClusterState state, String nodeId) {
+        return state.operations().values().stream()
+                .filter(one -> one.getFrom().equals(nodeId) || one.getTo().equals(nodeId))
+                .flatMap(one -> of(state, one, nodeId).stream())
+                .toList();
+    }
+
+    /** The operation with a node's report in it; empty if the report is of no interest, or not that node's to make. */
+    public static Optional<StorageOperation> reported(ClusterState state, String nodeId, StorageReport report) {
+        var error = report.getError();
+        var bounded =
+                report.toBuilder().setError(error.length() > MAX_ERROR ? error.substring(0, MAX_ERROR) + "…" : error);
+        return of(state, nodeId).stream()
+                .filter(work -> work.getId().equals(report.getWorkId()) && !(work.hasSend() && error.isEmpty()))
+                .flatMap(work -> Stream.ofNullable(state.operations().get(work.getOperationId())))
+                .filter(operation -> !operation.hasReport())
+                .map(operation -> operation.toBuilder().setReport(bounded).build())
+                .findFirst();
+    }
+
+    /** The node whose work a report is about. */
+    static String reporter(StorageOperation operation) {
+        return operation.getType() == StorageOperation.Type.BACKUP
+                        || operation.getReport().getWorkId().equals(id(operation, "send"))
+                ? operation.getFrom()
+                : operation.getTo();
+    }
+
+    private static Optional<StorageWork> of(ClusterState state, StorageOperation operation, String nodeId) {
+        var step = operation.getStep();
+        if (step == StorageOperation.Step.WAITING || StorageOperations.ended(operation)) {
+            return Optional.empty();
+        }
+        var work = StorageWork.newBuilder()
+                .setId(id(operation, LetterCase.lower(step.name())))
+                .setOperationId(operation.getId())
+                .addAllVolumes(operation.getVolumesList());
+        var type = operation.getType();
+        if ((type == StorageOperation.Type.MOVE || type == StorageOperation.Type.STANDBY)
+                && nodeId.equals(operation.getFrom())) {
+            return Optional.of(work.setId(id(operation, "send"))
+                    .setSend(SendWork.newBuilder()
+                            .setPeerId(operation.getTo())
+                            .setClone(type == StorageOperation.Type.STANDBY))
+                    .build());
+        }
+        var worker = type == StorageOperation.Type.BACKUP ? operation.getFrom() : operation.getTo();
+        if (!nodeId.equals(worker) || step == StorageOperation.Step.STOPPING) {
+            return Optional.empty();
+        }
+        boolean copying = step == StorageOperation.Step.COPYING;
+        var repository = state.cluster().orElseThrow().getBackupTarget().getVolumes();
+        switch (type) {
+            case BACKUP -> work.getBackupBuilder().setRepository(repository).addAllBefore(operation.getBeforeList());
+            case MOVE ->
+                work.setReceive(receive(state, operation, copying ? ReceiveWork.Mode.AHEAD : ReceiveWork.Mode.LAST));
+            case STANDBY -> work.setReceive(receive(state, operation, ReceiveWork.Mode.STANDBY));
+            case RESTORE -> {
+                if (!copying) {
+                    work.setInstall(InstallWork.getDefaultInstance());
+                } else if (operation.hasNotAfter()) {
+                    work.getFetchBuilder().setRepository(repository).setNotAfter(operation.getNotAfter());
+                } else {
+                    work.getFetchBuilder().setRepository(repository);
+                }
+            }
+            case PROMOTE -> work.getInstallBuilder().setStandby(true);
+            case PRUNE -> work.getPruneBuilder().setRepository(repository).setCheck(operation.getCheck());
+            case RETIRE -> work.setRetire(operation.getRetire());
+            case UNRECOGNIZED ->
+                throw new IllegalStateException("operation " + operation.getId() + " has an unknown type");
+        }
+        return Optional.of(work.build());
+    }
+
+    private static String id(StorageOperation operation, String part) {
+        return operation.getId() + "-" + part;
+    }
+
+    private static ReceiveWork receive(ClusterState state, StorageOperation operation, ReceiveWork.Mode mode) {
+        var peer = state.node(operation.getFrom()).orElse(Node.getDefaultInstance());
+        var host = peer.getStatus().getAddress();
+        int port = peer.getDescription().getListenPort();
+        var address = peer.hasManagerStatus()
+                ? peer.getManagerStatus().getAddress()
+                : (host.contains(":") ? "[" + host + "]" : host) + ":" + (port == 0 ? DEFAULT_PORT : port);
+        return ReceiveWork.newBuilder()
+                .setPeerId(operation.getFrom())
+                .setPeerAddress(address)
+                .setMode(mode)
+                .build();
+    }
+}

@@ -1,0 +1,215 @@
+package dev.muster.manager.storage;
+
+import static dev.muster.manager.simulation.Specs.replicated;
+import static dev.muster.manager.storage.StorageCluster.mounting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.MoveNodeVolumesRequest;
+import dev.muster.api.NodeState;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.ReceiveWork;
+import dev.muster.api.RestartPolicy;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.StorageReport;
+import dev.muster.api.StorageWork;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.UpdateConfig;
+import dev.muster.manager.control.request.ControlFailure;
+import dev.muster.manager.simulation.Specs;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MovesTest {
+    private final StorageCluster cluster = new StorageCluster(1);
+
+    private String database(Map<String, String> labels) {
+        cluster.deploy(mounting(replicated("db", 1), "data", labels));
+        return cluster.task("db").getNodeId();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STOP_FIRST", "START_FIRST"})
+    void aMoveStopsTheTaskOnlyAfterTheFirstCopyWhateverItsPolicies(UpdateConfig.Order order) {
+        var spec = mounting(replicated("db", 1), "data", Map.of());
+        spec.getUpdateBuilder().setOrder(order);
+        spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
+        cluster.deploy(spec);
+        var first = cluster.task("db");
+        var to = cluster.other(first.getNodeId());
+        cluster.move("data", to);
+        cluster.run(Duration.ofMinutes(5));
+        assertThat(cluster.task("db")).isEqualTo(first);
+
+        cluster.finish(to, cluster.work(to).getFirst(), "");
+        cluster.run(Duration.ofSeconds(2));
+        assertThat(cluster.task("db").getStatus().getErr())
+                .isEqualTo("volume data is held for the move of data to " + to);
+        assertThat(cluster.work(to).getFirst().getReceive().getMode()).isEqualTo(ReceiveWork.Mode.LAST);
+
+        cluster.succeed();
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(to);
+        assertThat(cluster.task("db").getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
+        assertThat(cluster.state().nodesWithVolume("data")).containsExactly(to);
+        assertThat(cluster.state().audit().values())
+                .map(entry -> entry.getAction() + " " + entry.getSubjects(0).getName())
+                .containsExactly("EndStorageOperation move of data to " + to);
+    }
+
+    @Test
+    void servicesThatShareVolumesMoveTogetherAndSlotsAlone() {
+        cluster.deploy(mounting(mounting(replicated("app", 1), "data", Map.of()), "files", Map.of()));
+        cluster.deploy(mounting(replicated("cron", 1), "files", Map.of()));
+        cluster.deploy(mounting(replicated("queue", 3), "q{{.Task.Slot}}", Map.of()));
+        var from = cluster.task("app").getNodeId();
+
+        var begun = cluster.calls.moveAll(
+                MoveNodeVolumesRequest.newBuilder().setNode(from).build());
+        cluster.succeed();
+        cluster.succeed();
+
+        assertThat(begun.getOperationsList())
+                .map(one -> String.join(" ", StorageOperations.names(one)))
+                .satisfiesExactly(
+                        names -> assertThat(names).isEqualTo("data files"),
+                        names -> assertThat(names).matches("q[123]"));
+        assertThat(cluster.state().tasksByNode(from).values()).noneMatch(TaskStates::active);
+        assertThat(cluster.task("cron").getNodeId())
+                .isEqualTo(cluster.task("app").getNodeId())
+                .isNotEmpty();
+    }
+
+    @Test
+    void aMoveIsRefusedWithItsReason() {
+        var from = database(Map.of());
+        var to = cluster.other(from);
+        var third = cluster.other(from, to);
+        cluster.deploy(mounting(Specs.global("agent"), "cache", Map.of()));
+        cluster.simulation.update("db", spec -> Specs.constrained(spec, "node.hostname!=" + third));
+        cluster.report(to, "data", true);
+
+        assertThatThrownBy(() -> cluster.move("data", third)).hasMessageContaining("does not meet node.hostname");
+        assertThatThrownBy(() -> cluster.move("data", to)).hasMessageContaining("has a volume data of its own");
+        assertThatThrownBy(() -> cluster.move("data", from)).hasMessageContaining("already");
+        assertThatThrownBy(() -> cluster.move("cache", to)).hasMessageContaining("several nodes");
+        assertThatThrownBy(() -> cluster.move("other", to)).hasMessageContaining("no node has data");
+        assertThat(cluster.state().operations()).isEmpty();
+    }
+
+    @Test
+    void aLostHostIsReplacedByItsStandbyCopyAndRetiresItsDataWhenItReturns() {
+        var from = database(Map.of("muster.standby", "1m"));
+        cluster.succeed();
+        var to = cluster.volume("data").getStandby().getNodeId();
+        var promote = PromoteVolumeRequest.newBuilder().setName("data").build();
+        assertThatThrownBy(() -> cluster.calls.promote(promote)).hasMessageContaining("which is not down");
+
+        cluster.run(Duration.ofSeconds(31));
+        cluster.simulation.nodeState(from, NodeState.NODE_DOWN);
+        cluster.run(Duration.ofHours(1));
+        assertThat(cluster.task("db").getStatus().getErr())
+                .isEqualTo("volume data is on " + from + ", which is down; " + to
+                        + " has a copy from 40 seconds earlier: muster volume promote data");
+
+        cluster.calls.promote(promote);
+        cluster.succeed();
+        cluster.simulation.nodeState(from, NodeState.NODE_READY);
+        cluster.simulation.crash(cluster.task("db"));
+        cluster.run(Duration.ofSeconds(10));
+        assertThat(cluster.task("db").getNodeId()).isEqualTo(to);
+        assertThat(cluster.work(from)).singleElement().matches(StorageWork::hasRetire);
+    }
+
+    @Test
+    void theCompleteStandbyCopyIsNeverTheOneThatIsWritten() {
+        database(Map.of("muster.standby", "1m"));
+        cluster.succeed();
+        for (var error : List.of("", "no space", "")) {
+            var complete = cluster.volume("data").getStandby();
+            cluster.run(Duration.ofMinutes(1));
+            var work = cluster.work(complete.getNodeId()).getFirst();
+            assertThat(work.getVolumes(0).getDirectory()).isNotEqualTo(complete.getDirectory());
+            cluster.finish(complete.getNodeId(), work, error);
+            cluster.simulation.settle();
+            assertThat(cluster.volume("data").getStandby().equals(complete)).isEqualTo(!error.isEmpty());
+        }
+    }
+
+    @Test
+    void aNodeCannotReportTheWorkOfAnother() {
+        var from = database(Map.of());
+        var to = cluster.other(from);
+        cluster.move("data", to);
+        cluster.simulation.settle();
+        var report = StorageReport.newBuilder()
+                .setWorkId(cluster.work(to).getFirst().getId())
+                .build();
+        assertThat(cluster.state().nodes().keySet())
+                .filteredOn(id -> Works.reported(cluster.state(), id, report).isPresent())
+                .containsExactly(to);
+    }
+
+    /** The model counts writes: a task must only run where all of them are, and the last pass needs silence. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void noTaskRunsOnOlderDataWhateverFails(int seed) {
+        var faulty = new StorageCluster(seed);
+        var random = new SplittableRandom(seed);
+        faulty.deploy(mounting(replicated("db", 1), "data", Map.of()));
+        var writes = new HashMap<>(Map.of(faulty.task("db").getNodeId(), 1));
+        faulty.simulation.always(() -> faulty.state().tasks().values().stream()
+                .filter(task -> task.getStatus().getState() == TaskState.TASK_RUNNING)
+                .forEach(task -> {
+                    int newest = Collections.max(writes.values());
+                    assertThat(writes).containsEntry(task.getNodeId(), newest);
+                    writes.put(task.getNodeId(), newest + 1);
+                }));
+        for (int event = 0; event < 400; event++) {
+            disturb(faulty, random, writes);
+            faulty.run(Duration.ofMillis(random.nextInt(1500)));
+        }
+        faulty.state().nodes().keySet().forEach(id -> faulty.simulation.nodeState(id, NodeState.NODE_READY));
+        Operations.active(faulty.state()).stream()
+                .filter(StorageOperations::switches)
+                .forEach(one -> faulty.calls.cancel(CancelStorageOperationRequest.newBuilder()
+                        .setId(one.getId())
+                        .build()));
+        faulty.succeed();
+        faulty.succeed();
+        assertThat(Operations.active(faulty.state())).isEmpty();
+        assertThat(faulty.task("db").getStatus().getState()).isEqualTo(TaskState.TASK_RUNNING);
+        assertThat(faulty.volume("data").getGeneration()).isGreaterThan(2);
+    }
+
+    private static void disturb(StorageCluster faulty, SplittableRandom random, Map<String, Integer> writes) {
+        var node = "node" + random.nextInt(1, 4);
+        switch (random.nextInt(20)) {
+            case 0 -> faulty.simulation.nodeState(node, NodeState.NODE_DOWN);
+            case 1, 2, 3, 4 -> faulty.simulation.nodeState(node, NodeState.NODE_READY);
+            case 5 -> faulty.simulation.changeLeader();
+            case 6 -> faulty.simulation.race();
+            case 7, 8, 9, 10 -> {
+                var refusal = catchThrowable(() -> faulty.move("data", node));
+                assertThat(refusal == null || refusal instanceof ControlFailure).isTrue();
+            }
+            default ->
+                faulty.work(node).forEach(work -> {
+                    if (work.getReceive().getMode() == ReceiveWork.Mode.LAST) {
+                        writes.put(node, writes.get(work.getReceive().getPeerId()));
+                    }
+                    faulty.finish(node, work, work.hasReceive() && random.nextInt(5) == 0 ? "power loss" : "");
+                });
+        }
+    }
+}

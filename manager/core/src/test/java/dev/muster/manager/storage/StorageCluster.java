@@ -1,0 +1,146 @@
+package dev.muster.manager.storage;
+
+import dev.muster.api.Mount;
+import dev.muster.api.MoveVolumeRequest;
+import dev.muster.api.Node;
+import dev.muster.api.NodeState;
+import dev.muster.api.ServiceSpec;
+import dev.muster.api.StorageReport;
+import dev.muster.api.StorageResponse;
+import dev.muster.api.StorageWork;
+import dev.muster.api.Task;
+import dev.muster.api.TaskState;
+import dev.muster.api.TaskStates;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
+import dev.muster.manager.control.storage.VolumeOperations;
+import dev.muster.manager.placement.VolumeRecords;
+import dev.muster.manager.simulation.Simulation;
+import dev.muster.manager.state.ClusterState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+
+/** Three simulated nodes whose work on volumes ends when a test says so. */
+final class StorageCluster {
+    final Simulation simulation;
+    final VolumeOperations calls;
+
+    StorageCluster(long seed) {
+        simulation = new Simulation(seed);
+        simulation.nodes(3);
+        calls = new VolumeOperations(simulation.transactions(), simulation::now, new SplittableRandom(~seed));
+        var cluster = state().cluster().orElseThrow().toBuilder();
+        cluster.getBackupTargetBuilder()
+                .setSetAt(Timestamps.of(simulation.now()))
+                .getVolumesBuilder()
+                .setPassword("hidden");
+        simulation.replace(cluster.build());
+    }
+
+    ClusterState state() {
+        return simulation.state();
+    }
+
+    static ServiceSpec.Builder mounting(ServiceSpec.Builder spec, String volume, Map<String, String> labels) {
+        spec.getTaskBuilder()
+                .getContainerBuilder()
+                .addMountsBuilder()
+                .setType(Mount.Type.VOLUME)
+                .setSource(volume)
+                .setTarget("/" + volume)
+                .getVolumeBuilder()
+                .putAllLabels(labels);
+        return spec;
+    }
+
+    void deploy(ServiceSpec.Builder spec) {
+        simulation.create(spec);
+        run(Duration.ofSeconds(5));
+    }
+
+    /** Afterwards nodes report the volumes that their tasks have filled. */
+    void run(Duration duration) {
+        simulation.run(duration);
+        for (var task : state().tasks().values()) {
+            if (task.getStatus().getState() == TaskState.TASK_RUNNING && TaskStates.active(task)) {
+                VolumeRecords.names(state().revision(task), task.getSlot())
+                        .forEach(name -> report(task.getNodeId(), name, true));
+            }
+        }
+        simulation.settle();
+    }
+
+    void report(String nodeId, String volume, boolean there) {
+        var names = new TreeSet<>(
+                state().node(nodeId).orElseThrow().getDescription().getVolumesList());
+        if (there ? names.add(volume) : names.remove(volume)) {
+            simulation.node(
+                    nodeId,
+                    node -> node.setDescription(
+                            node.getDescription().toBuilder().clearVolumes().addAllVolumes(names)));
+        }
+    }
+
+    Volume volume(String id) {
+        return state().volumes().get(id);
+    }
+
+    Task task(String service) {
+        return simulation.tasks(service).stream()
+                .filter(TaskStates::active)
+                .toList()
+                .getLast();
+    }
+
+    String other(String... nodeIds) {
+        return state().nodes().keySet().stream()
+                .filter(id -> !List.of(nodeIds).contains(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The work that a node can finish. */
+    List<StorageWork> work(String nodeId) {
+        return Works.of(state(), nodeId).stream()
+                .filter(work -> !work.hasSend())
+                .toList();
+    }
+
+    void finish(String nodeId, StorageWork work, String error) {
+        var report = StorageReport.newBuilder().setWorkId(work.getId()).setError(error);
+        work.getVolumesList()
+                .forEach(volume -> report.putBackups(
+                        volume.getSeries(),
+                        VolumeBackup.newBuilder()
+                                .setSnapshot(work.getId())
+                                .setAt(Timestamps.of(simulation.now()))
+                                .build()));
+        if (work.hasRetire()
+                && !work.getRetire().getStandby()
+                && work.getRetire().getInstalledBy().isEmpty()) {
+            work.getVolumesList().forEach(volume -> report(nodeId, volume.getName(), false));
+        }
+        Works.reported(state(), nodeId, report.build()).ifPresent(simulation::replace);
+    }
+
+    /** Lets the work of all nodes that are up succeed, for five seconds. */
+    void succeed() {
+        for (int second = 0; second < 5; second++) {
+            simulation.settle();
+            state().nodes().values().stream()
+                    .filter(node -> node.getStatus().getState() == NodeState.NODE_READY)
+                    .map(Node::getId)
+                    .forEach(id -> work(id).forEach(work -> finish(id, work, "")));
+            run(Duration.ofSeconds(1));
+        }
+    }
+
+    StorageResponse move(String volume, String node) {
+        return calls.move(
+                MoveVolumeRequest.newBuilder().setName(volume).setNode(node).build());
+    }
+}

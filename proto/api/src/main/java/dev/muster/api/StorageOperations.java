@@ -1,0 +1,57 @@
+package dev.muster.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** What the state of an operation on volumes means, and its words for users. Pure. */
+public final class StorageOperations {
+    private StorageOperations() {}
+
+    public static boolean ended(StorageOperation operation) {
+        return operation.getStep() == StorageOperation.Step.DONE || operation.getStep() == StorageOperation.Step.FAILED;
+    }
+
+    /** Whether it stops the tasks of its volumes, to give these another home or other content. */
+    public static boolean switches(StorageOperation operation) {
+        return operation.getType() == StorageOperation.Type.MOVE
+                || operation.getType() == StorageOperation.Type.RESTORE
+                || operation.getType() == StorageOperation.Type.PROMOTE;
+    }
+
+    public static List<String> names(StorageOperation operation) {
+        return operation.getVolumesList().stream().map(WorkVolume::getName).toList();
+    }
+
+    /** Such as "move of shop_db to node-3". */
+    public static String title(StorageOperation operation, UnaryOperator<String> hostname) {
+        var volumes = String.join(", ", names(operation));
+        var to = hostname.apply(operation.getTo());
+        return switch (operation.getType()) {
+            case BACKUP -> "backup of " + volumes + " on " + hostname.apply(operation.getFrom());
+            case MOVE -> "move of " + volumes + " to " + to;
+            case RESTORE -> "restore of " + volumes + " on " + to;
+            case STANDBY -> "standby copy of " + volumes + " to " + to;
+            case PROMOTE -> "promotion of " + volumes + " on " + to;
+            case PRUNE -> "pruning of backups on " + to;
+            case RETIRE -> "removal of the old copy of " + volumes + " on " + to;
+            case UNRECOGNIZED -> "operation on " + volumes;
+        };
+    }
+
+    public static String status(StorageOperation operation) {
+        return switch (operation.getStep()) {
+            case WAITING -> "waiting for another operation";
+            case COPYING -> switches(operation) ? "copying" : "running";
+            case STOPPING -> "stopping the tasks";
+            case SWITCHING -> "switching to the copy";
+            case DONE ->
+                operation.hasDataAt()
+                        ? "done, with the data of "
+                                + Instant.ofEpochSecond(operation.getDataAt().getSeconds())
+                        : "done";
+            case FAILED -> "failed: " + operation.getError();
+            case UNRECOGNIZED -> "unknown";
+        };
+    }
+}

@@ -1,0 +1,228 @@
+package dev.muster.worker.backup;
+
+import dev.muster.api.ExecInput;
+import dev.muster.api.ExecOrder;
+import dev.muster.api.ExecOutput;
+import dev.muster.api.Repository;
+import dev.muster.api.StorageReport;
+import dev.muster.api.StorageWork;
+import dev.muster.api.Timestamps;
+import dev.muster.api.VolumeBackup;
+import dev.muster.api.WorkVolume;
+import dev.muster.rpc.Conversation;
+import dev.muster.worker.backup.Restic.Snapshot;
+import dev.muster.worker.storage.NodeStorage;
+import dev.muster.worker.storage.Program;
+import dev.muster.worker.storage.StorageLayout;
+import dev.muster.worker.storage.WorkFailure;
+import dev.muster.worker.volume.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Backs up volumes, fetches them from backups, and prunes the repository. Each work is safe to repeat. Thread-safe. */
+public final class BackupWorks {
+    /** Enough for the dump of a large database. */
+    private static final Duration BEFORE_LIMIT = Duration.ofHours(1);
+
+    /** A restore leaves a twentieth of the disk to the services, but no more than this. */
+    private static final long MAX_RESERVE_BYTES = 1L << 30;
+
+    private static final List<String> FILES = List.of(StorageLayout.CONTENT, StorageLayout.OPTIONS);
+
+    /** As {@link dev.muster.worker.storage.Clones#make}. */
+    interface Cloner {
+        Instant make(Map<String, Path> directories) throws IOException, InterruptedException;
+    }
+
+    private final StorageLayout layout;
+    private final Cloner clones;
+    private final BeforeCommands before;
+    private final Function<Repository, Restic> repositories;
+    private final String hostname;
+    private final InstantSource clock;
+
+    BackupWorks(
+            StorageLayout layout,
+            Cloner clones,
+            BeforeCommands before,
+            Function<Repository, Restic> repositories,
+            String hostname,
+            InstantSource clock) {
+        this.layout = layout;
+        this.clones = clones;
+        this.before = before;
+        this.repositories = repositories;
+        this.hostname = hostname;
+        this.clock = clock;
+    }
+
+    /** Lets a node do these works. */
+    public static void addTo(
+            NodeStorage storage,
+            Function<ExecOrder, Conversation<ExecInput, ExecOutput>> exec,
+            Path dataDir,
+            String hostname,
+            InstantSource clock) {
+        var works = new BackupWorks(
+                storage.layout(),
+                storage.clones()::make,
+                new BeforeCommands(exec, BEFORE_LIMIT),
+                repository -> new Restic(repository, dataDir),
+                hostname,
+                clock);
+        storage.executor().handle(StorageWork.KindCase.BACKUP, works::backup);
+        storage.executor().handle(StorageWork.KindCase.FETCH, works::fetch);
+        storage.executor().handle(StorageWork.KindCase.PRUNE, works::prune);
+    }
+
+    void backup(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
+        var cloned = new TreeMap<String, Path>();
+        for (var volume : work.getVolumesList()) {
+            if (!Files.isDirectory(layout.volume(volume.getName()).resolve(StorageLayout.CONTENT))) {
+                throw new WorkFailure("volume " + volume.getName() + " is not on this node");
+            }
+            if (!volume.getLive()) {
+                cloned.put(volume.getName(), layout.backup(volume.getName()));
+            }
+        }
+        var restic = repositories.apply(work.getBackup().getRepository());
+        // No container is disturbed for a target that is away.
+        restic.open();
+        for (var command : work.getBackup().getBeforeList()) {
+            before.run(command);
+        }
+        try {
+            var clonedAt = cloned.isEmpty() ? clock.instant() : clones.make(cloned);
+            for (var volume : work.getVolumesList()) {
+                var directory = cloned.getOrDefault(volume.getName(), layout.volume(volume.getName()));
+                if (volume.getLive()) {
+                    // A write through mmap changes a file's time only if the page was clean.
+                    sync(directory);
+                }
+                var wanted =
+                        new Snapshot("", volume.getLive() ? clock.instant() : clonedAt, volume.getSeries(), hostname);
+                report.putBackups(volume.getSeries(), restic.backup(directory, FILES, wanted));
+            }
+        } finally {
+            for (var clone : cloned.values()) {
+                FileTrees.delete(clone);
+            }
+        }
+    }
+
+    void fetch(StorageWork work, StorageReport.Builder report) throws IOException, InterruptedException {
+        for (var volume : work.getVolumesList()) {
+            requireUnused(volume);
+        }
+        var restic = repositories.apply(work.getFetch().getRepository());
+        restic.open();
+        var all = restic.snapshots();
+        var notAfter = work.getFetch().hasNotAfter()
+                ? Timestamps.instant(work.getFetch().getNotAfter())
+                : Instant.MAX;
+        var chosen = new TreeMap<String, Snapshot>();
+        var backups = new HashMap<String, VolumeBackup>();
+        long needed = 0;
+        for (var volume : work.getVolumesList()) {
+            var series = all.stream()
+                    .filter(one -> one.series().equals(volume.getSeries()))
+                    .toList();
+            var snapshot = Restic.newest(series, notAfter, "volume " + volume.getSeries());
+            long bytes = restic.bytes(snapshot);
+            needed += bytes;
+            chosen.put(volume.getName(), snapshot);
+            backups.put(
+                    volume.getSeries(),
+                    VolumeBackup.newBuilder()
+                            .setSnapshot(snapshot.id())
+                            .setAt(Timestamps.of(snapshot.at()))
+                            .setNode(snapshot.node())
+                            .setBytes(bytes)
+                            .build());
+        }
+        var incoming = layout.incoming(work.getOperationId());
+        FileTrees.delete(incoming);
+        try {
+            requireSpace(StorageLayout.create(incoming), needed);
+            for (var one : chosen.entrySet()) {
+                var directory = layout.incoming(work.getOperationId(), one.getKey());
+                restic.restore(one.getValue(), directory, true);
+                // As that of any volume: mapped users must get through it.
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx-----x"));
+                if (!Files.isDirectory(directory.resolve(StorageLayout.CONTENT), LinkOption.NOFOLLOW_LINKS)) {
+                    throw new WorkFailure("snapshot " + one.getValue().id() + " is no backup of a volume: it has no "
+                            + StorageLayout.CONTENT);
+                }
+            }
+            sync(incoming);
+        } catch (WorkFailure e) {
+            FileTrees.delete(incoming);
+            throw e;
+        }
+        report.putAllBackups(backups);
+    }
+
+    /** A restore under a new name must not replace a volume of which the managers know nothing. */
+    private void requireUnused(WorkVolume volume) throws IOException {
+        var content = layout.volume(volume.getName()).resolve(StorageLayout.CONTENT);
+        if (!volume.getId().equals(volume.getSeries()) && Files.isDirectory(content)) {
+            try (var files = Files.list(content)) {
+                if (files.findAny().isPresent()) {
+                    throw new WorkFailure("this node already has a volume " + volume.getName()
+                            + " with data: choose another name, or remove it");
+                }
+            }
+        }
+    }
+
+    private static void requireSpace(Path directory, long bytes) throws IOException {
+        var disk = Files.getFileStore(directory);
+        long needed = bytes + Math.min(disk.getTotalSpace() / 20, MAX_RESERVE_BYTES);
+        if (needed > disk.getUsableSpace()) {
+            throw new WorkFailure(
+                    "the disk of this node is too full: the restore needs " + Math.ceilDiv(needed, 1_000_000)
+                            + " MB with a reserve, and " + disk.getUsableSpace() / 1_000_000 + " MB are free");
+        }
+    }
+
+    private static void sync(Path directory) throws InterruptedException {
+        new Program("sync", List.of("--file-system", directory.toString()))
+                .run()
+                .check();
+    }
+
+    void prune(StorageWork work, StorageReport.Builder report) throws InterruptedException {
+        var restic = repositories.apply(work.getPrune().getRepository());
+        restic.open();
+        restic.unlock();
+        var forgotten = new ArrayList<>(restic.snapshots());
+        var policies = work.getVolumesList().stream()
+                .filter(volume -> !volume.getSeries().isEmpty()
+                        && volume.getKeepMap().values().stream().anyMatch(count -> count != 0))
+                .collect(Collectors.groupingBy(
+                        WorkVolume::getKeepMap, Collectors.mapping(WorkVolume::getSeries, Collectors.toList())));
+        for (var policy : policies.entrySet()) {
+            restic.forget(policy.getValue(), policy.getKey());
+        }
+        forgotten.removeAll(Set.copyOf(restic.snapshots()));
+        forgotten.forEach(snapshot -> report.addForgotten(snapshot.id()));
+        restic.prune();
+        if (work.getPrune().getCheck()) {
+            restic.verify();
+        }
+    }
+}

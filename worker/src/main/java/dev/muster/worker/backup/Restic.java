@@ -1,0 +1,329 @@
+package dev.muster.worker.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.api.Repository;
+import dev.muster.api.Timestamps;
+import dev.muster.api.VolumeBackup;
+import dev.muster.worker.backup.ResticErrors.Cause;
+import dev.muster.worker.backup.ResticWatch.Limits;
+import dev.muster.worker.storage.Program;
+import dev.muster.worker.storage.StorageLayout;
+import dev.muster.worker.storage.WorkFailure;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One repository, through restic 0.14 or later. Secrets reach it only in its environment. Calls block, end when the thread
+ * is interrupted, and throw {@link WorkFailure}. Thread-safe.
+ */
+public final class Restic {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+    private static final Pattern INHERITED = Pattern.compile("(?i)(https?|no)_proxy|SSL_CERT_(FILE|DIR)");
+    private static final int FULL_ID_LENGTH = 64;
+
+    /** The exit code of a backup that lacks files. */
+    private static final int INCOMPLETE = 3;
+
+    /**
+     * How long to wait.
+     *
+     * @param contact for the first answer of the target
+     * @param transfer for all later runs, which would lose work
+     * @param lockPause between the attempts to get a lock
+     */
+    record Patience(Limits contact, Limits transfer, Duration lockPause, int lockAttempts) {
+        /** A pause of 20 s comes after about a minute of failures. */
+        static final Patience STANDARD = new Patience(
+                new Limits(Duration.ofSeconds(3), Duration.ofSeconds(45)),
+                new Limits(Duration.ofSeconds(20), Duration.ofMinutes(10)),
+                Duration.ofSeconds(15),
+                40);
+    }
+
+    /** What is at the repository's address. */
+    public enum Found {
+        NOTHING,
+        OPENED,
+        WRONG_PASSWORD
+    }
+
+    /**
+     * A backup in the repository.
+     *
+     * @param series restic's host name
+     * @param node the hostname of the node that made it
+     */
+    public record Snapshot(String id, Instant at, String series, String node) {}
+
+    private final Repository repository;
+    private final Path cache;
+    private final Patience patience;
+
+    /** @param dataDir the daemon's; restic's cache and its temporary files, all encrypted, are below it */
+    public Restic(Repository repository, Path dataDir) {
+        this(repository, dataDir, Patience.STANDARD);
+    }
+
+    Restic(Repository repository, Path dataDir, Patience patience) {
+        this.repository = repository;
+        this.cache = dataDir.toAbsolutePath().resolve("restic");
+        this.patience = patience;
+    }
+
+    public Found find() throws InterruptedException {
+        var exit = contact();
+        if (exit.code() == 0) {
+            return Found.OPENED;
+        }
+        return switch (cause(exit.errors())) {
+            case MISSING -> Found.NOTHING;
+            case PASSWORD -> Found.WRONG_PASSWORD;
+            case LOCKED, FULL, CREDENTIALS, AWAY, OTHER -> throw failure(exit.errors(), "cat");
+        };
+    }
+
+    /** Fails soon if the repository cannot be used. */
+    public void open() throws InterruptedException {
+        check(contact(), "cat");
+    }
+
+    private Program.Exit contact() throws InterruptedException {
+        return once(List.of("cat", "config", "--no-lock"), cache, patience.contact(), _ -> {});
+    }
+
+    public void create() throws InterruptedException {
+        check(once(List.of("init"), cache, patience.contact(), _ -> {}), "init");
+    }
+
+    /** All snapshots, oldest first. */
+    public List<Snapshot> snapshots() throws InterruptedException {
+        var snapshots = new ArrayList<Snapshot>();
+        for (var one : json(List.of("snapshots", "--json", "--no-lock"))) {
+            snapshots.add(new Snapshot(
+                    one.path("id").asText(),
+                    OffsetDateTime.parse(one.path("time").asText()).toInstant(),
+                    one.path("hostname").asText(),
+                    one.path("tags").path(0).asText("")));
+        }
+        snapshots.sort(Comparator.comparing(Snapshot::at));
+        return snapshots;
+    }
+
+    /**
+     * The newest snapshot up to a time. A time in whole seconds, as lists show it, includes that second.
+     *
+     * @param snapshots oldest first
+     * @param what whose snapshots they are, for the error
+     */
+    public static Snapshot newest(List<Snapshot> snapshots, Instant notAfter, String what) {
+        if (snapshots.isEmpty()) {
+            throw new WorkFailure("the backup target has no backup of " + what);
+        }
+        var unit = notAfter.equals(notAfter.truncatedTo(ChronoUnit.SECONDS)) ? ChronoUnit.SECONDS : ChronoUnit.NANOS;
+        return snapshots.reversed().stream()
+                .filter(one -> !one.at().truncatedTo(unit).isAfter(notAfter))
+                .findFirst()
+                .orElseThrow(() -> new WorkFailure(
+                        "there is no backup of " + what + " from " + notAfter + " or earlier: the oldest is from "
+                                + snapshots.getFirst().at().truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    /**
+     * Backs up files of a directory, which are then at the top of the snapshot. Files count as unchanged if size and time
+     * are those of the series' last snapshot from the same directory.
+     *
+     * @param wanted the new snapshot, without its id
+     */
+    public VolumeBackup backup(Path directory, List<String> files, Snapshot wanted) throws InterruptedException {
+        var at = wanted.at().truncatedTo(ChronoUnit.MILLIS);
+        var arguments = new ArrayList<>(List.of(
+                "backup",
+                "--json",
+                "--ignore-inode",
+                "--host=" + wanted.series(),
+                "--tag=" + wanted.node(),
+                "--time=" + TIME.format(at)));
+        arguments.addAll(files);
+        var last = new AtomicReference<>("{}");
+        var exit = run(arguments, directory, line -> {
+            if (line.contains("\"message_type\":\"summary\"")) {
+                last.set(line);
+            }
+        });
+        var summary = parse(Objects.requireNonNull(last.get()));
+        var id = summary.path("snapshot_id").asText("");
+        if (id.isEmpty()) {
+            throw failure(exit.errors(), "backup");
+        }
+        if (exit.code() == INCOMPLETE && !ResticErrors.onlyVanished(exit.errors(), directory)) {
+            // A restore would take it for a whole backup.
+            var forgotten = run(List.of("forget", id), cache, _ -> {}).code() == 0;
+            throw new WorkFailure("some files could not be read" + (forgotten ? "" : ", and are not in snapshot " + id)
+                    + ": " + exit.errors());
+        }
+        return VolumeBackup.newBuilder()
+                .setSnapshot(
+                        id.length() == FULL_ID_LENGTH
+                                ? id
+                                : json(List.of("snapshots", "--json", "--no-lock", id))
+                                        .path(0)
+                                        .path("id")
+                                        .asText(id))
+                .setAt(Timestamps.of(at))
+                .setNode(wanted.node())
+                .setBytes(summary.path("total_bytes_processed").asLong())
+                .build();
+    }
+
+    /** The size of a snapshot's files, with the holes of sparse ones. */
+    public long bytes(Snapshot snapshot) throws InterruptedException {
+        return json(List.of("stats", "--json", "--no-lock", snapshot.id()))
+                .path("total_size")
+                .asLong();
+    }
+
+    /** Fills a directory. With a lock, it keeps a prune away and waits for one. */
+    public void restore(Snapshot snapshot, Path directory, boolean lock) throws InterruptedException {
+        run(List.of("restore", snapshot.id(), "--target=" + directory, "--no-lock=" + !lock));
+    }
+
+    /** Removes the locks of runs that have died: at once if they ran on this host, else after 30 minutes. */
+    void unlock() throws InterruptedException {
+        check(once(List.of("unlock"), cache, patience.transfer(), _ -> {}), "unlock");
+    }
+
+    /** Forgets all but as many snapshots in each series as given, by last, hourly, daily and so on */
+    public void forget(List<String> series, Map<String, Integer> keep) throws InterruptedException {
+        var arguments = new ArrayList<>(List.of("forget", "--group-by=host"));
+        series.forEach(one -> arguments.add("--host=" + one));
+        keep.forEach((period, count) -> arguments.add("--keep-" + period + "=" + Integer.toUnsignedString(count)));
+        run(arguments);
+    }
+
+    /** Deletes the data that no snapshot has. */
+    public void prune() throws InterruptedException {
+        run(List.of("prune"));
+    }
+
+    /** Checks the structure, and reads a random twentieth of the data. */
+    void verify() throws InterruptedException {
+        run(List.of("check", "--read-data-subset=5%"));
+    }
+
+    private JsonNode json(List<String> arguments) throws InterruptedException {
+        var last = new AtomicReference<>("");
+        check(run(arguments, cache, last::set), arguments.getFirst());
+        return parse(Objects.requireNonNull(last.get()));
+    }
+
+    private static JsonNode parse(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (IOException e) {
+            throw new WorkFailure("restic's answer cannot be read", e);
+        }
+    }
+
+    private void run(List<String> arguments) throws InterruptedException {
+        check(run(arguments, cache, _ -> {}), arguments.getFirst());
+    }
+
+    /** Waits for the locks of others. restic can do that itself only since 0.16. */
+    private Program.Exit run(List<String> arguments, Path directory, Consumer<String> lines)
+            throws InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            var exit = once(arguments, directory, patience.transfer(), lines);
+            if (exit.code() == 0 || cause(exit.errors()) != Cause.LOCKED || attempt == patience.lockAttempts()) {
+                return exit;
+            }
+            if (attempt > 1) {
+                LockSupport.parkNanos(patience.lockPause().toNanos());
+            }
+            unlock();
+        }
+    }
+
+    private Program.Exit once(List<String> arguments, Path directory, Limits limits, Consumer<String> lines)
+            throws InterruptedException {
+        try {
+            StorageLayout.create(cache);
+        } catch (IOException e) {
+            throw new WorkFailure("cannot create restic's cache", e);
+        }
+        return new Program(
+                        "restic",
+                        Stream.concat(arguments.stream(), Stream.of("--cleanup-cache"))
+                                .toList())
+                .environment(environment())
+                .directory(directory)
+                .run(lines, new ResticWatch(limits, errors -> failure(errors, arguments.getFirst())));
+    }
+
+    private Map<String, String> environment() {
+        var variables = new HashMap<>(System.getenv());
+        variables.keySet().removeIf(INHERITED.asMatchPredicate().negate());
+        variables.putAll(repository.getVariablesMap());
+        var address = repository.getAddress();
+        var user = variables.get("RESTIC_REST_USERNAME");
+        if (user != null && address.startsWith("rest:")) {
+            // restic reads these variables only since 0.16.1.
+            var login = encoded(user) + ":" + encoded(variables.getOrDefault("RESTIC_REST_PASSWORD", ""));
+            address = address.replaceFirst("://([^/]*@)?", "://" + login + "@");
+        }
+        variables.putAll(Map.of(
+                "RESTIC_REPOSITORY",
+                address,
+                "RESTIC_PASSWORD",
+                repository.getPassword(),
+                "RESTIC_CACHE_DIR",
+                cache.toString(),
+                "TMPDIR",
+                cache.toString(),
+                "TZ",
+                "UTC",
+                "RESTIC_PROGRESS_FPS",
+                "0.01"));
+        return variables;
+    }
+
+    static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private void check(Program.Exit exit, String command) {
+        if (exit.code() != 0) {
+            throw failure(exit.errors().isEmpty() ? "exit code " + exit.code() : exit.errors(), command);
+        }
+    }
+
+    private Cause cause(String errors) {
+        return ResticErrors.cause(errors, repository);
+    }
+
+    private WorkFailure failure(String errors, String command) {
+        return ResticErrors.failure(
+                cause(errors), errors, repository, command.equals("restore") || errors.contains(cache + "/"));
+    }
+}

@@ -1,0 +1,214 @@
+package dev.muster.worker.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.api.Timestamps;
+import dev.muster.api.TransferFrame;
+import dev.muster.api.TransferPass;
+import dev.muster.api.TransferRequest;
+import dev.muster.rpc.Conversation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Brings a directory up to date with a volume, by rsync. Sizes and times do not show all changes, so the files that
+ * were written since the directory's last complete pass are compared by content. Thread-safe.
+ */
+final class Copier {
+    /** In a copy: the start of its last complete pass, and a line that says for which source and boot it is valid. */
+    static final String SINCE = "since";
+
+    private static final String CHANGES = "changes";
+    private static final int MAX_PASSES_AHEAD = 3;
+    /** After a pass this short, another one would not leave less for the last. */
+    private static final Duration SHORT_PASS = Duration.ofSeconds(2);
+
+    private static final Duration SPACE_CHECK_PAUSE = Duration.ofMillis(200);
+    private static final int VANISHED = 24;
+
+    /** Runs rsync so that its "remote shell" is this process's input and output. */
+    private static final String LAUNCH = "exec rsync \"$@\" 3<&0 4>&1 </dev/null >/dev/null";
+
+    private static final String SHELL = "--rsh=sh -c 'exec 5<&0 2>&-; cat <&5 >&4 & exec cat <&3'";
+    private static final List<String> OPTIONS = List.of(
+            "-aHAXS",
+            "--numeric-ids",
+            "--no-whole-file",
+            "--modify-window=-1",
+            "--force",
+            "--timeout=300",
+            "--blocking-io",
+            SHELL);
+
+    private final Disk disk;
+    private final LongSupplier nanoClock;
+
+    Copier(Disk disk, LongSupplier nanoClock) {
+        this.disk = disk;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Repeats a pass over volumes that are in use, so that little is left for the last one. */
+    void ahead(Freezer.Step pass) throws IOException, InterruptedException {
+        for (int passes = 0; passes < MAX_PASSES_AHEAD; passes++) {
+            long begun = nanoClock.getAsLong();
+            pass.run();
+            if (nanoClock.getAsLong() - begun < SHORT_PASS.toNanos()) {
+                return;
+            }
+        }
+    }
+
+    /**
+     * One pass over several volumes.
+     *
+     * @param last nothing writes to the volumes, and containers wait for the end
+     */
+    void pass(CopySource source, TransferPass pass, Map<String, Path> directories, boolean last)
+            throws IOException, InterruptedException {
+        Program.require("rsync");
+        if (!last) {
+            long missing = 0;
+            for (var copy : directories.entrySet()) {
+                missing += Math.max(0, pass.getVolumesOrThrow(copy.getKey()).getBytes() - Disk.bytes(copy.getValue()));
+            }
+            disk.requireSpace(String.join(", ", directories.keySet()), missing);
+        }
+        for (var copy : directories.entrySet()) {
+            copy(
+                    source,
+                    TransferRequest.newBuilder()
+                            .setVolume(copy.getKey())
+                            .setLast(last)
+                            .build(),
+                    pass,
+                    StorageLayout.create(copy.getValue()));
+        }
+    }
+
+    private void copy(CopySource source, TransferRequest request, TransferPass pass, Path directory)
+            throws IOException, InterruptedException {
+        var volume = pass.getVolumesOrThrow(request.getVolume());
+        var at = Timestamps.instant(pass.getAt());
+        var origin = volume.getOrigin() + " " + Disk.bootId();
+        var since = since(directory, origin).filter(time -> !time.isAfter(at));
+        if (since.isPresent()) {
+            var list = directory.resolve(CHANGES);
+            changes(
+                    source,
+                    request.toBuilder()
+                            .setKind(TransferRequest.Kind.CHANGES)
+                            .setSince(Timestamps.of(since.get()))
+                            .build(),
+                    list);
+            if (Files.size(list) > 0) {
+                rsync(
+                        source,
+                        request,
+                        directory,
+                        "--ignore-times",
+                        "--from0",
+                        "--files-from=" + list,
+                        "--ignore-missing-args");
+            }
+            Files.delete(list);
+            rsync(source, request, directory, "--delete");
+        } else {
+            Files.deleteIfExists(directory.resolve(SINCE));
+            rsync(source, request, directory, "--delete", "--ignore-times");
+        }
+        Files.write(
+                directory.resolve(StorageLayout.OPTIONS), volume.getOptions().toByteArray());
+        if (!request.getLast()) {
+            Files.write(directory.resolve(SINCE), List.of(at.toString(), origin));
+        }
+    }
+
+    private static Optional<Instant> since(Path directory, String origin) throws IOException {
+        var file = directory.resolve(SINCE);
+        var lines = Files.exists(file)
+                ? new String(Files.readAllBytes(file), UTF_8).lines().toList()
+                : List.<String>of();
+        return lines.size() == 2 && lines.getLast().equals(origin)
+                ? Optional.of(Instant.parse(lines.getFirst()))
+                : Optional.empty();
+    }
+
+    private static void changes(CopySource source, TransferRequest request, Path list) throws IOException {
+        try (var answer = source.open(request);
+                var out = Files.newOutputStream(list)) {
+            for (var frame = CopySource.next(answer); frame.isPresent(); frame = CopySource.next(answer)) {
+                frame.get().getData().writeTo(out);
+            }
+        }
+    }
+
+    private void rsync(CopySource source, TransferRequest request, Path directory, String... options)
+            throws IOException, InterruptedException {
+        var content = Files.createDirectories(directory.resolve(StorageLayout.CONTENT));
+        var arguments = new ArrayList<>(List.of("-c", LAUNCH, "rsync"));
+        arguments.addAll(OPTIONS);
+        arguments.addAll(List.of(options));
+        if (!hasHardLinks(content)) {
+            arguments.add("--inplace");
+        }
+        arguments.addAll(List.of("source::volume/", content + "/"));
+        var broken = new AtomicReference<Exception>();
+        var running = new Program("sh", arguments).urgent(request.getLast()).start();
+        try (var client = new ProgramConversation(running, false);
+                var daemon = source.open(
+                        request.toBuilder().setKind(TransferRequest.Kind.RSYNC).build())) {
+            Thread.ofPlatform().daemon().name("rsync-up").start(() -> forward(client, daemon, _ -> {}));
+            Thread.ofPlatform().daemon().name("rsync-down").start(() -> forward(daemon, client, broken::set));
+            while (!running.process.waitFor(SPACE_CHECK_PAUSE)) {
+                disk.requireSpace(request.getVolume(), 0);
+            }
+            var exit = running.await();
+            if (exit.code() == 0 || (exit.code() == VANISHED && !request.getLast())) {
+                return;
+            }
+            switch (broken.get()) {
+                case CopySource.Unavailable away -> throw away;
+                case WorkFailure refusal -> throw refusal;
+                case null, default ->
+                    throw new WorkFailure("could not copy volume " + request.getVolume() + ": " + exit.errors());
+            }
+        }
+    }
+
+    private static void forward(
+            Conversation<TransferFrame, TransferFrame> from,
+            Conversation<TransferFrame, TransferFrame> to,
+            Consumer<Exception> failed) {
+        try {
+            for (var frame = CopySource.next(from); frame.isPresent(); frame = CopySource.next(from)) {
+                to.send(frame.get());
+            }
+        } catch (IOException | WorkFailure e) {
+            failed.accept(e);
+        } finally {
+            to.end();
+        }
+    }
+
+    /** Writing in place would change all names of a file, even if the source no longer links them. */
+    private static boolean hasHardLinks(Path content) throws InterruptedException {
+        var found = new AtomicBoolean();
+        new Program("find", List.of(content.toString(), "-type", "f", "-links", "+1", "-print", "-quit"))
+                .urgent(true)
+                .run(_ -> found.set(true))
+                .check();
+        return found.get();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.muster.worker.storage;
+
+import dev.muster.api.TransferFrame;
+import dev.muster.api.TransferRequest;
+import dev.muster.rpc.Conversation;
+import java.io.IOException;
+import java.util.Optional;
+
+/** What a copy reads: the volumes of this node or of another. */
+@FunctionalInterface
+interface CopySource {
+    /** The source is away, or not ready. Another attempt may succeed. */
+    final class Unavailable extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Unavailable(String reason) {
+            super(reason);
+        }
+    }
+
+    /** Answers a request as the service Transfer does. */
+    Conversation<TransferFrame, TransferFrame> open(TransferRequest request) throws IOException;
+
+    /** The next frame of an answer. Throws the error that it carries. */
+    static Optional<TransferFrame> next(Conversation<TransferFrame, TransferFrame> answer) throws Unavailable {
+        Optional<TransferFrame> frame;
+        try {
+            frame = answer.next();
+        } catch (IOException e) {
+            throw new Unavailable(String.valueOf(e.getMessage()));
+        }
+        if (frame.isEmpty() || frame.get().getError().isEmpty()) {
+            return frame;
+        }
+        if (frame.get().getRetry()) {
+            throw new Unavailable(frame.get().getError());
+        }
+        throw new WorkFailure(frame.get().getError());
+    }
+}

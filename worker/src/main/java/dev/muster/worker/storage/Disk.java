@@ -1,0 +1,56 @@
+package dev.muster.worker.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The file system of the volumes. Thread-safe. */
+record Disk(Path directory, String hostname) {
+    /** Copies leave a twentieth of the disk to the running services, but no more than this. */
+    private static final long MAX_RESERVE_BYTES = 1L << 30;
+
+    /** Fails unless so many more bytes fit. */
+    void requireSpace(String volume, long bytes) throws IOException {
+        var store = Files.getFileStore(directory);
+        long needed = Math.max(bytes, 0) + Math.min(store.getTotalSpace() / 20, MAX_RESERVE_BYTES);
+        long free = store.getUsableSpace();
+        if (free < needed) {
+            throw new WorkFailure("not enough space on " + hostname + " for a copy of volume " + volume + ": "
+                    + directory + " has " + (free >> 20) + " MiB free and needs " + Math.ceilDiv(needed, 1 << 20)
+                    + " MiB. Free some space there");
+        }
+    }
+
+    /** The space that a tree takes; 0 if it is missing. Files may vanish meanwhile, so errors are ignored. */
+    static long bytes(Path tree) throws InterruptedException {
+        var total = new AtomicLong();
+        var _ = new Program("du", List.of("-sxB1", tree.toString()))
+                .run(line -> total.set(Long.parseLong(line.split("\t", -1)[0])));
+        return total.get();
+    }
+
+    /** Writes all changes to the disk. The next write to a mapped page then changes its file's times. */
+    void sync() throws InterruptedException {
+        new Program("sync", List.of("-f", directory.toString()))
+                .urgent(true)
+                .run()
+                .check();
+    }
+
+    /** Unlike Java, rm has no limit on the length of paths. */
+    static void delete(Path tree) throws InterruptedException {
+        if (Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
+            new Program("rm", List.of("-rf", "--one-file-system", tree.toString()))
+                    .run()
+                    .check();
+        }
+    }
+
+    /** Differs after each start of the host, which may have lost what was not synced. */
+    static String bootId() throws IOException {
+        return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    }
+}

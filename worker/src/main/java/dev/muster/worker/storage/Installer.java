@@ -1,0 +1,178 @@
+package dev.muster.worker.storage;
+
+import dev.muster.api.RetireWork;
+import dev.muster.api.StorageWork;
+import dev.muster.worker.lock.StateLock;
+import dev.muster.worker.task.NodeServices;
+import dev.muster.worker.volume.FileTrees;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Puts copies in the place of volumes, and takes volumes out of use. Both are renames. An installed volume names its
+ * operation in a file, so that a repetition knows what is done. Thread-safe.
+ */
+final class Installer {
+    private static final Logger LOG = System.getLogger(Installer.class.getName());
+    static final String MARKER = "installed-by";
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
+    private final StorageLayout layout;
+    private final Disk disk;
+    private final VolumeUsers users;
+    private final NodeServices node;
+
+    private record Rename(Path from, Path to) {}
+
+    Installer(StorageLayout layout, Disk disk, VolumeUsers users) {
+        this.layout = layout;
+        this.disk = disk;
+        this.users = users;
+        this.node = users.containers().node();
+    }
+
+    boolean isInstalled(String name, String operationId) {
+        try {
+            return Files.readString(layout.volume(name).resolve(MARKER)).equals(operationId);
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            throw new WorkFailure("could not read volume " + name, e);
+        }
+    }
+
+    /** Fails if one of the volumes exists here and has content. */
+    void requireVacant(Collection<String> names) throws IOException {
+        for (var name : names) {
+            var content = layout.volume(name).resolve(StorageLayout.CONTENT);
+            try (var entries = Files.exists(content) ? Files.list(content) : Stream.<Path>empty()) {
+                if (entries.findAny().isPresent()) {
+                    throw new WorkFailure(disk.hostname() + " has its own volume " + name
+                            + ", which is not empty: choose another node, or run 'muster volume rm " + name + "' on "
+                            + disk.hostname());
+                }
+            }
+        }
+    }
+
+    /**
+     * Installs all copies, or none.
+     *
+     * @param replace whether a volume with content may be set aside
+     */
+    void install(String operationId, Map<String, Path> all, boolean replace) throws IOException, InterruptedException {
+        var copies = new TreeMap<>(all);
+        copies.keySet().removeIf(name -> isInstalled(name, operationId));
+        for (var copy : copies.entrySet()) {
+            var directory = copy.getValue();
+            if (!Files.exists(directory.resolve(StorageLayout.OPTIONS))
+                    || !Files.isDirectory(directory.resolve(StorageLayout.CONTENT))) {
+                throw new WorkFailure(
+                        disk.hostname() + " has no complete copy of volume " + copy.getKey() + " in " + directory);
+            }
+            Files.deleteIfExists(directory.resolve(Copier.SINCE));
+            Files.writeString(directory.resolve(MARKER), operationId);
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx-----x"));
+        }
+        disk.sync();
+        whileUnused(copies.keySet(), () -> {
+            if (!replace) {
+                requireVacant(copies.keySet());
+            }
+            var renames = new ArrayList<Rename>();
+            for (var copy : copies.entrySet()) {
+                renames.addAll(aside(copy.getKey()));
+                renames.add(new Rename(copy.getValue(), layout.volume(copy.getKey())));
+            }
+            renameAll(renames);
+        });
+        copies.keySet().forEach(name -> node.events().volume("create", name));
+    }
+
+    /** Tries until it succeeds or is interrupted. */
+    void retire(StorageWork work) throws InterruptedException {
+        var logged = "";
+        while (true) {
+            try {
+                for (var volume : work.getVolumesList()) {
+                    retire(volume.getName(), work.getRetire());
+                }
+                return;
+            } catch (IOException | RuntimeException e) {
+                if (!logged.equals(WorkFailure.message(e))) {
+                    logged = WorkFailure.message(e);
+                    LOG.log(Level.WARNING, "an outdated copy of a volume stays for now: {0}", logged);
+                }
+            }
+            var _ = new CountDownLatch(1).await(RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void retire(String name, RetireWork order) throws IOException, InterruptedException {
+        if (order.getStandby()) {
+            Disk.delete(layout.standby(name));
+        } else if (Files.exists(layout.volume(name))
+                && (order.getInstalledBy().isEmpty() || isInstalled(name, order.getInstalledBy()))) {
+            // Checking first spares a running container's health checks the holds.
+            users.requireNone(List.of(name), false);
+            whileUnused(new TreeSet<>(Set.of(name)), () -> renameAll(aside(name)));
+            node.events().volume("destroy", name);
+        }
+    }
+
+    /** @param names sorted, so that two callers lock them in the same order */
+    private void whileUnused(Set<String> names, Freezer.Step step) throws IOException, InterruptedException {
+        var locks = new ArrayList<>(List.of(node.volumes().holds().hold(names)));
+        try {
+            names.forEach(name -> locks.add(node.volumes().exclusive(name)));
+            users.requireNone(names, false);
+            step.run();
+        } finally {
+            locks.forEach(StateLock.Held::close);
+        }
+    }
+
+    /** No rename if there is no such volume. */
+    private List<Rename> aside(String name) throws IOException {
+        if (!Files.exists(layout.volume(name))) {
+            return List.of();
+        }
+        var place = Files.createTempDirectory(
+                StorageLayout.create(layout.aside()), node.clock().instant().getEpochSecond() + "-");
+        LOG.log(Level.INFO, "the old data of volume {0} stays in {1} for a day", name, place);
+        return List.of(new Rename(layout.volume(name), place.resolve(name)));
+    }
+
+    private void renameAll(List<Rename> renames) throws IOException {
+        var done = new ArrayList<Rename>();
+        try {
+            for (var rename : renames) {
+                Files.move(rename.from(), rename.to(), StandardCopyOption.ATOMIC_MOVE);
+                done.add(rename);
+            }
+            FileTrees.sync(layout.volumes());
+        } catch (IOException e) {
+            for (var rename : done.reversed()) {
+                Files.move(rename.to(), rename.from(), StandardCopyOption.ATOMIC_MOVE);
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.muster.worker.storage;
+
+import dev.muster.api.ReceiveWork;
+import dev.muster.api.StorageWork;
+import dev.muster.api.TransferFrame;
+import dev.muster.api.TransferGrpc;
+import dev.muster.api.TransferPass;
+import dev.muster.api.TransferRequest;
+import dev.muster.pki.ManagerChannel;
+import dev.muster.rpc.Conversation;
+import dev.muster.wire.GrpcConversation;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Does {@link ReceiveWork}. Thread-safe. */
+final class Receiver {
+    /** How long the sender may be away: it gets its work at about the same time, and its daemon may restart. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /** How often a long pass may break off. */
+    private static final int MAX_BREAKS = 2;
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+    /** For an answer other than rsync's, which has its own limit. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(15);
+    /** The first clone without reflinks is a whole copy. */
+    private static final Duration CLONE_TIMEOUT = Duration.ofHours(6);
+
+    private final StorageLayout layout;
+    private final Disk disk;
+    private final Copier copier;
+    private final Installer installer;
+    private final TransferServer transfers;
+    private final LongSupplier nanoClock;
+
+    Receiver(
+            StorageLayout layout,
+            Disk disk,
+            Copier copier,
+            Installer installer,
+            TransferServer transfers,
+            LongSupplier nanoClock) {
+        this.layout = layout;
+        this.disk = disk;
+        this.copier = copier;
+        this.installer = installer;
+        this.transfers = transfers;
+        this.nanoClock = nanoClock;
+    }
+
+    void receive(StorageWork work) throws IOException, InterruptedException {
+        var directories = layout.copies(work, work.getReceive().getMode() == ReceiveWork.Mode.STANDBY);
+        switch (work.getReceive().getMode()) {
+            case AHEAD -> {
+                installer.requireVacant(directories.keySet());
+                copier.ahead(() -> {
+                    pass(work, directories, false);
+                    disk.sync();
+                });
+            }
+            case STANDBY -> {
+                pass(work, directories, false);
+                disk.sync();
+            }
+            case LAST -> {
+                // Once a volume is installed, all copies are complete and on the disk.
+                if (directories.keySet().stream()
+                        .noneMatch(name -> installer.isInstalled(name, work.getOperationId()))) {
+                    pass(work, directories, true);
+                }
+                installer.install(work.getOperationId(), directories, false);
+            }
+            case UNRECOGNIZED -> throw new WorkFailure("this node's version of Muster cannot do that: upgrade it");
+        }
+    }
+
+    private void pass(StorageWork work, Map<String, Path> directories, boolean last)
+            throws IOException, InterruptedException {
+        long deadline = nanoClock.getAsLong() + PATIENCE.toNanos();
+        int breaks = 0;
+        while (true) {
+            long begun = nanoClock.getAsLong();
+            try {
+                attempt(work, directories, last);
+                return;
+            } catch (CopySource.Unavailable e) {
+                long now = nanoClock.getAsLong();
+                if (now - begun > PATIENCE.toNanos() && ++breaks <= MAX_BREAKS) {
+                    // It had worked for a while.
+                    deadline = now + PATIENCE.toNanos();
+                }
+                if (now - deadline >= 0) {
+                    throw new WorkFailure(disk.hostname() + " cannot read from the node at "
+                            + work.getReceive().getPeerAddress() + ": " + e.getMessage()
+                            + ". Check that node's daemon, and that this TCP port is open between the nodes");
+                }
+                var _ = new CountDownLatch(1).await(RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        }
+    }
+
+    private void attempt(StorageWork work, Map<String, Path> directories, boolean last)
+            throws IOException, InterruptedException {
+        var settings = transfers.settings();
+        var order = work.getReceive();
+        var channel =
+                ManagerChannel.open(order.getPeerAddress(), settings.tls().peer(order.getPeerId()), settings.loops());
+        try {
+            CopySource source = request -> open(channel, work, request);
+            TransferPass pass;
+            try (var answer = source.open(TransferRequest.newBuilder()
+                    .setKind(TransferRequest.Kind.BEGIN)
+                    .setLast(last)
+                    .build())) {
+                pass = CopySource.next(answer)
+                        .orElseThrow(() -> new CopySource.Unavailable("no answer"))
+                        .getPass();
+            }
+            copier.pass(source, pass, directories, last);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static Conversation<TransferFrame, TransferFrame> open(
+            ManagedChannel channel, StorageWork work, TransferRequest request) throws CopySource.Unavailable {
+        var stub = TransferGrpc.newStub(channel);
+        if (request.getKind() != TransferRequest.Kind.RSYNC) {
+            var limit = work.getReceive().getMode() == ReceiveWork.Mode.STANDBY ? CLONE_TIMEOUT : ANSWER_TIMEOUT;
+            stub = stub.withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS);
+        }
+        GrpcConversation<TransferFrame, TransferFrame> call = GrpcConversation.open(stub::read);
+        try {
+            call.send(TransferFrame.newBuilder()
+                    .setRequest(request.toBuilder().setOperationId(work.getOperationId()))
+                    .build());
+            return call;
+        } catch (IOException e) {
+            call.close();
+            throw new CopySource.Unavailable(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.muster.worker.storage;
+
+import dev.muster.api.StorageWork;
+import dev.muster.api.TransferFrame;
+import dev.muster.api.TransferGrpc;
+import dev.muster.api.TransferPass;
+import dev.muster.api.TransferRequest;
+import dev.muster.api.WorkVolume;
+import dev.muster.pki.Caller;
+import dev.muster.rpc.Conversation;
+import dev.muster.wire.GrpcConversation;
+import dev.muster.worker.lock.StateLock;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+
+/** Does {@link SendWork}: answers the requests of the peer that a work names, and of nobody else. Thread-safe. */
+final class Sender extends TransferGrpc.TransferImplBase {
+    private static final Logger LOG = System.getLogger(Sender.class.getName());
+
+    private final StorageLayout layout;
+    private final VolumeReader reader;
+    private final Clones clones;
+    private final VolumeUsers users;
+    private final Map<String, Offer> offers = new ConcurrentHashMap<>();
+
+    Sender(StorageLayout layout, VolumeReader reader, Clones clones, VolumeUsers users) {
+        this.layout = layout;
+        this.reader = reader;
+        this.clones = clones;
+        this.users = users;
+    }
+
+    /** Serves the work's peer until this thread is interrupted. */
+    void serve(StorageWork work, TransferServer server) throws InterruptedException {
+        Program.require("rsync");
+        var offer = new Offer(work);
+        offers.put(work.getOperationId(), offer);
+        try (var _ = server.open()) {
+            new CountDownLatch(1).await();
+        } finally {
+            offers.remove(work.getOperationId(), offer);
+            offer.withdraw();
+        }
+    }
+
+    @Override
+    public StreamObserver<TransferFrame> read(StreamObserver<TransferFrame> responses) {
+        var peer = Caller.current().node().nodeId();
+        GrpcConversation<TransferFrame, TransferFrame> call = GrpcConversation.serve(responses);
+        Thread.ofVirtual().name("transfer").start(() -> {
+            try {
+                var request = call.next()
+                        .orElseThrow(() -> new IOException("no request"))
+                        .getRequest();
+                var offer = offers.get(request.getOperationId());
+                if (offer == null || !offer.work.getSend().getPeerId().equals(peer) || !offer.accept(request, call)) {
+                    answer(
+                            call,
+                            TransferFrame.newBuilder().setRetry(true).setError("it has no order to send to this node"));
+                }
+            } catch (IOException e) {
+                call.close();
+            }
+        });
+        return call.requests();
+    }
+
+    private static void answer(Conversation<TransferFrame, TransferFrame> call, TransferFrame.Builder frame) {
+        try (call) {
+            call.send(frame.build());
+            call.end();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "the peer has gone: {0}", e.getMessage());
+        }
+    }
+
+    /** One work, with the threads that answer for it. */
+    private final class Offer {
+        final StorageWork work;
+        private final List<String> names;
+        private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().daemon().name("transfer").factory());
+        private final Set<Conversation<TransferFrame, TransferFrame>> calls = ConcurrentHashMap.newKeySet();
+        private final StateLock beginning = new StateLock();
+        /** Keeps containers from starting, from the last pass on. */
+        private volatile Optional<StateLock.Held> hold = Optional.empty();
+        /** False after a restart of this daemon, which has lost the hold and the clone's state. */
+        private volatile boolean begun;
+
+        Offer(StorageWork work) {
+            this.work = work;
+            this.names = work.getVolumesList().stream().map(WorkVolume::getName).toList();
+        }
+
+        /** False if the work has ended. */
+        boolean accept(TransferRequest request, Conversation<TransferFrame, TransferFrame> call) {
+            calls.add(call);
+            try {
+                threads.execute(() -> handle(request, call));
+                return true;
+            } catch (RejectedExecutionException e) {
+                return false;
+            }
+        }
+
+        private void handle(TransferRequest request, Conversation<TransferFrame, TransferFrame> call) {
+            var frame = TransferFrame.newBuilder();
+            try {
+                if (request.getKind() == TransferRequest.Kind.BEGIN) {
+                    answer(call, frame.setPass(begin(request.getLast())));
+                } else if (!names.contains(request.getVolume())) {
+                    answer(call, frame.setError("volume " + request.getVolume() + " is not part of the operation"));
+                } else if (!begun) {
+                    answer(call, frame.setRetry(true).setError("its daemon has restarted"));
+                } else {
+                    Conversation.join(call, reader.open(request, work.getSend().getClone()));
+                }
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                answer(call, frame.setRetry(threads.isShutdown()).setError(WorkFailure.message(e)));
+            } finally {
+                calls.remove(call);
+            }
+        }
+
+        private TransferPass begin(boolean last) throws IOException, InterruptedException {
+            try (var _ = beginning.holdInterruptibly()) {
+                begun = false;
+                TransferPass pass;
+                if (work.getSend().getClone()) {
+                    pass = clones.pass(names.stream().collect(Collectors.toMap(name -> name, layout::clone)));
+                } else {
+                    if (last && hold.isEmpty()) {
+                        hold = Optional.of(
+                                users.containers().node().volumes().holds().hold(names));
+                    }
+                    users.requireNone(names, !last);
+                    pass = reader.begin(names, last);
+                }
+                begun = true;
+                return pass;
+            }
+        }
+
+        void withdraw() {
+            threads.shutdownNow();
+            calls.forEach(Conversation::close);
+            threads.close();
+            hold.ifPresent(StateLock.Held::close);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.muster.worker.storage;
+
+import dev.muster.worker.container.Containers;
+import dev.muster.worker.container.TaskContainer;
+import dev.muster.worker.runtime.ContainerSummary;
+import dev.muster.worker.task.TaskNames;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the containers that have volumes mounted. Those of ended tasks do not count. Thread-safe. */
+record VolumeUsers(Containers containers) {
+    List<ContainerSummary> of(Collection<String> names) {
+        var users = containers.volumeUsers();
+        var ids = new HashSet<String>();
+        for (var name : names) {
+            for (var user : Stream.concat(
+                            users.getOrDefault(name, Set.of()).stream(),
+                            containers.node().volumes().users(name).stream())
+                    .toList()) {
+                // A user is a task or a container.
+                ids.add(user);
+                ids.add(TaskNames.containerId(user));
+            }
+        }
+        return ids.isEmpty()
+                ? List.of()
+                : containers.node().runtime().list().stream()
+                        .filter(found -> ids.contains(found.id())
+                                && found.phase() != ContainerSummary.Phase.ENDED
+                                && found.phase() != ContainerSummary.Phase.EMPTY)
+                        .toList();
+    }
+
+    /** @param onlyStandalone whether to ignore the containers of tasks, which the managers will stop */
+    void requireNone(Collection<String> names, boolean onlyStandalone) {
+        for (var name : names) {
+            for (var user : of(List.of(name))) {
+                var known = containers.exact(user.id());
+                if (!onlyStandalone || known.flatMap(TaskContainer::standalone).isPresent()) {
+                    throw new WorkFailure(
+                            "container " + known.map(TaskContainer::name).orElse(user.id()) + " on "
+                                    + containers.node().facts().hostname() + " uses volume " + name
+                                    + ": stop it, and try again");
+                }
+            }
+        }
+    }
+}

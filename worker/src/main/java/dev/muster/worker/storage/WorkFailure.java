@@ -1,0 +1,25 @@
+package dev.muster.worker.storage;
+
+import dev.muster.worker.runtime.RuntimeFailure;
+import dev.muster.worker.volume.VolumeFailure;
+import java.io.IOException;
+
+/** Why a {@link StorageWork} has failed. The message is for users. */
+public final class WorkFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public WorkFailure(String message) {
+        super(message);
+    }
+
+    public WorkFailure(String what, IOException cause) {
+        super(what + ": " + cause.getMessage(), cause);
+    }
+
+    /** The text for users. */
+    static String message(Exception failure) {
+        return failure instanceof WorkFailure || failure instanceof VolumeFailure || failure instanceof RuntimeFailure
+                ? String.valueOf(failure.getMessage())
+                : failure.toString();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.muster.worker.task;
+
+import dev.muster.api.ContainerSpec;
+import dev.muster.worker.health.Prober;
+import dev.muster.worker.runtime.ExecPlan;
+import dev.muster.worker.runtime.ExecResult;
+import dev.muster.worker.runtime.RuntimeFailure;
+import java.util.List;
+
+/** The steps of a container that wait while one of its volumes is held, as it is during a freeze. Any thread. */
+public record HeldContainer(NodeServices node, String id, List<String> volumes) implements Prober {
+    HeldContainer(NodeServices node, String taskId, ContainerSpec spec) {
+        this(node, TaskNames.containerId(taskId), TaskMounts.volumeNames(taskId, spec));
+    }
+
+    /** Returns the id of its first process. */
+    int start() throws InterruptedException {
+        try (var _ = node.volumes().holds().start(volumes)) {
+            return node.gate().pass(() -> node.runtime().start(id));
+        }
+    }
+
+    /** A probe that met a freeze is repeated, but only once: frequent freezes must not hide a hanging container. */
+    @Override
+    public ExecResult probe(ExecPlan plan) throws InterruptedException {
+        var holds = node.volumes().holds();
+        long before = holds.awaitRelease(volumes);
+        try {
+            var result = node.runtime().exec(id, plan);
+            if (holds.awaitRelease(volumes) == before) {
+                return result;
+            }
+        } catch (RuntimeFailure e) {
+            if (holds.awaitRelease(volumes) == before) {
+                throw e;
+            }
+        }
+        return node.runtime().exec(id, plan);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.muster.worker.volume;
+
+import dev.muster.worker.lock.StateLock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps containers from starting on volumes that are being cloned or replaced. Only in memory. Thread-safe. */
+public final class VolumeHolds {
+    /** Longer than a freeze. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final StateLock lock = new StateLock();
+
+    // Guarded by the lock. A name is in a list once for each caller.
+    private final List<String> held = new ArrayList<>();
+    private final List<String> starting = new ArrayList<>();
+    private final Map<String, Long> holdsEver = new HashMap<>();
+
+    /** Returns when no container is starting on the volumes. None starts until the result is closed, once. */
+    public StateLock.Held hold(Collection<String> names) throws InterruptedException {
+        try (var _ = lock.hold()) {
+            await(starting, names, "a container is starting on volume %s: try again");
+            names.forEach(name -> holdsEver.merge(name, 1L, Long::sum));
+            return enter(held, names);
+        }
+    }
+
+    /** Waits until the volumes are not held. The caller starts its container, and then closes the result. */
+    public StateLock.Held start(Collection<String> names) throws InterruptedException {
+        try (var _ = lock.hold()) {
+            await(held, names, "volume %s is being moved or replaced: start the container when that is done");
+            return enter(starting, names);
+        }
+    }
+
+    /** Waits a limited time until the volumes are not held. Returns a number that grows with each hold on them. */
+    public long awaitRelease(Collection<String> names) throws InterruptedException {
+        try (var _ = lock.hold()) {
+            lock.await(() -> Collections.disjoint(held, names), TIMEOUT);
+            return names.stream()
+                    .mapToLong(name -> holdsEver.getOrDefault(name, 0L))
+                    .sum();
+        }
+    }
+
+    private void await(List<String> others, Collection<String> names, String refusal) throws InterruptedException {
+        if (!lock.await(() -> Collections.disjoint(others, names), TIMEOUT)) {
+            var name = names.stream().filter(others::contains).findFirst().orElseThrow();
+            throw new VolumeFailure(VolumeFailure.Kind.IN_USE, refusal.replace("%s", name));
+        }
+    }
+
+    private StateLock.Held enter(List<String> list, Collection<String> names) {
+        var own = List.copyOf(names);
+        list.addAll(own);
+        return () -> lock.update(() -> own.forEach(list::remove));
+    }
+}
