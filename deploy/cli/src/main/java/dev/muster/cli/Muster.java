@@ -2,6 +2,7 @@ package dev.muster.cli;
 
 import dev.muster.cli.auth.LoginCommands;
 import dev.muster.cli.auth.RegistryCommands;
+import dev.muster.cli.backup.BackupCommands;
 import dev.muster.cli.client.ClientCommands;
 import dev.muster.cli.command.Command;
 import dev.muster.cli.command.CommandGroup;
@@ -57,6 +58,7 @@ public final class Muster {
 
     public static CommandTree commands() {
         Map<String, Branch> groups = new LinkedHashMap<>();
+        add(groups, "backup", "Manage backups", BackupCommands::commands);
         add(groups, "client", "Manage the clients that may use the API over TCP", ClientCommands::commands);
         add(groups, "config", "Manage configs", PayloadCommands::configs);
         add(groups, "container", "Manage containers", ContainerCommands::commands);
@@ -71,7 +73,7 @@ public final class Muster {
         add(groups, "swarm", "Manage the cluster", SwarmCommands::commands);
         add(groups, "system", "Manage the daemon", SystemCommands::commands);
         add(groups, "user", "Manage the users of the dashboard", UserCommands::commands);
-        add(groups, "volume", "Manage volumes of this node", VolumeCommands::commands);
+        add(groups, "volume", "Manage volumes", VolumeCommands::commands);
         return new CommandTree(groups, Muster::topLevel, DaemonChoice::address);
     }
 

@@ -50,8 +50,9 @@ class FlagEffectsTest {
     /** The output of this command differs in each run; ClientCommandsTest tries its flags. */
     private static final String MAKES_KEYS = "client create";
 
-    /** These flags write a file, or control how a command ends, which needs signals or a terminal: the cluster tests try them. */
-    private static final Set<String> ON_CLUSTERS = Set.of(
+    /** These flags write a file, or need signals, a terminal or their own input: other tests try them. */
+    private static final Set<String> TRIED_ELSEWHERE = Set.of(
+            "backup target --password-stdin",
             "container create --cidfile",
             "container run --cidfile",
             "container stats --no-stream",
@@ -199,7 +200,7 @@ class FlagEffectsTest {
         }
         for (Flag flag : command.flags().get().all()) {
             String use = path + " --" + flag.name();
-            if (!ON_CLUSTERS.contains(use)
+            if (!TRIED_ELSEWHERE.contains(use)
                     && !tried.contains(use)
                     && !client.run(use + (flag.isBoolean() ? "" : "=1"))
                             .run()

@@ -4,6 +4,8 @@ import static dev.muster.cli.Messages.message;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.ApplyStackResponse;
+import dev.muster.api.ClusterVolumeCalls;
+import dev.muster.api.ClusterVolumeResponse;
 import dev.muster.api.ControlCalls;
 import dev.muster.api.CreateConfigResponse;
 import dev.muster.api.CreateContainerResponse;
@@ -11,6 +13,7 @@ import dev.muster.api.CreateNetworkResponse;
 import dev.muster.api.CreateSecretResponse;
 import dev.muster.api.CreateServiceResponse;
 import dev.muster.api.CreateUserResponse;
+import dev.muster.api.GetBackupTargetResponse;
 import dev.muster.api.GetClusterResponse;
 import dev.muster.api.GetConfigResponse;
 import dev.muster.api.GetNetworkRequest;
@@ -29,6 +32,7 @@ import dev.muster.api.ListNodesResponse;
 import dev.muster.api.ListRegistryLoginsResponse;
 import dev.muster.api.ListSecretsResponse;
 import dev.muster.api.ListServicesResponse;
+import dev.muster.api.ListStorageResponse;
 import dev.muster.api.ListTasksResponse;
 import dev.muster.api.ListUsersResponse;
 import dev.muster.api.Node;
@@ -37,14 +41,19 @@ import dev.muster.api.NodeContents;
 import dev.muster.api.NodeInfoResponse;
 import dev.muster.api.PruneNodeResponse;
 import dev.muster.api.PrunePlan;
+import dev.muster.api.RemoveBackupTargetResponse;
 import dev.muster.api.RemoveNodeResponse;
 import dev.muster.api.RemoveStackResponse;
 import dev.muster.api.RestoreResponse;
+import dev.muster.api.SendStateResponse;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceHistoryResponse;
 import dev.muster.api.ServiceLogsResponse;
+import dev.muster.api.SetBackupTargetResponse;
 import dev.muster.api.SetRegistryLoginResponse;
 import dev.muster.api.StandaloneSpec;
+import dev.muster.api.StorageCalls;
+import dev.muster.api.StorageResponse;
 import dev.muster.api.UpdateClusterResponse;
 import dev.muster.api.UpdateConfigResponse;
 import dev.muster.api.UpdateNodeResponse;
@@ -57,6 +66,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /** A daemon's answers for a cluster of one node, with one richly filled object of each kind. */
 final class SampleCluster {
@@ -236,8 +246,25 @@ final class SampleCluster {
         String secret = "id: \"i\" spec { annotations { name: \"s\" labels { key: \"old\" value: \"1\" } } }";
         String services = "services { key: \"sidaaaaaaaaaaaaaaaaaaaaaa\" value: \"web\" }";
         String network = "id: \"front-idaaaaaaaaaaaaaaaa\" spec { annotations { name: \"front\" } }";
+        var begun = message("operations { id: 'o' }", StorageResponse.class);
+        Stream.of(
+                        StorageCalls.backupVolume(),
+                        StorageCalls.moveVolume(),
+                        StorageCalls.moveNodeVolumes(),
+                        StorageCalls.promoteVolume(),
+                        StorageCalls.restoreVolume())
+                .forEach(call -> daemon.on(call, begun));
+        daemon.on(ClusterVolumeCalls.update(), ClusterVolumeResponse.getDefaultInstance())
+                .on(ClusterVolumeCalls.detach(), ClusterVolumeResponse.getDefaultInstance());
+        daemon.on(
+                StorageCalls.listStorage(),
+                message("volumes { id: 'v' backups {} } operations { id: 'o' step: DONE }", ListStorageResponse.class));
         daemon.on(ControlCalls.createUser(), CreateUserResponse.getDefaultInstance())
                 .on(ControlCalls.setRegistryLogin(), SetRegistryLoginResponse.getDefaultInstance())
+                .on(StorageCalls.setBackupTarget(), SetBackupTargetResponse.getDefaultInstance())
+                .on(NodeCalls.sendState(), SendStateResponse.getDefaultInstance())
+                .on(StorageCalls.getBackupTarget(), GetBackupTargetResponse.getDefaultInstance())
+                .on(StorageCalls.removeBackupTarget(), RemoveBackupTargetResponse.getDefaultInstance())
                 .on(
                         ControlCalls.listRegistryLogins(),
                         message("logins { id: 'r.com' }", ListRegistryLoginsResponse.class))

@@ -9,6 +9,7 @@ import dev.muster.api.NodeCalls;
 import dev.muster.api.RestoreResponse;
 import dev.muster.api.RestoreUploadRequest;
 import dev.muster.api.Sealed;
+import dev.muster.api.TargetSource;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,5 +99,22 @@ class SwarmRestoreTest {
         daemon.stream(NodeCalls.restoreUpload(), "{\"error\":{\"code\":\"unavailable\",\"message\":\"already part\"}}");
         assertThat(daemon.run("swarm restore -", "abc"))
                 .isEqualTo(new Run(1, "", "Error response from daemon: already part\n"));
+    }
+
+    @Test
+    void aTargetGetsItsCredentialsFromAFileAndItsSecretsFromStandardInput() throws IOException {
+        daemon.on(NodeCalls.restore(), RESTORED);
+        Path keys = Files.writeString(directory.resolve("keys"), "A=1");
+
+        Run run = daemon.run(
+                "swarm restore --from s3:h/b --credentials " + keys,
+                "Volumes password: v\nState password:   s\nKeep both.\nSWMKEY-1-k\n");
+
+        assertThat(run.out()).contains("is now its only manager");
+        var sent = daemon.sent(NodeCalls.restore());
+        assertThat(sent.getFrom())
+                .isEqualTo(message("address: 's3:h/b' credentials: 'A=1' password: 's'", TargetSource.class));
+        assertThat(sent.getUnlockKey()).isEqualTo("SWMKEY-1-k");
+        assertThat(daemon.run("swarm restore --from /b file").err()).contains("give either a file");
     }
 }

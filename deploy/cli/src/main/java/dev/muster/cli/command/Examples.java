@@ -8,6 +8,7 @@ public final class Examples {
 
     /** One example per line. Each begins with the command that it belongs to. */
     private static final String ALL = """
+        muster backup target s3:https://s3.example.com/muster --credentials s3_keys
         muster exec shop_db psql -U postgres
         muster network create --driver overlay --attachable back
         muster node add root@10.0.0.12 root@10.0.0.13 --role manager
@@ -42,6 +43,7 @@ public final class Examples {
         muster swarm init --advertise-addr 192.168.1.10
         muster swarm join --token TOKEN 192.168.1.10:2377
         muster swarm join-token manager
+        muster swarm restore --from s3:https://s3.example.com/muster --credentials ./s3-keys.env
         muster user add ann --role operator
         """;
 

@@ -2,6 +2,8 @@ package dev.muster.cli.command;
 
 import dev.muster.stack.grammar.Moment;
 import dev.muster.stack.grammar.SyntaxFailure;
+import java.time.Instant;
+import java.util.Optional;
 
 /** Flags whose value is a time, such as {@code --since}. */
 public final class TimeFlag {
@@ -9,13 +11,16 @@ public final class TimeFlag {
 
     /** The flag's time in seconds since 1970, as Docker's routes expect it; empty if the flag is not given. */
     public static String seconds(Invocation invocation, String flag) {
-        var text = invocation.text(flag);
-        if (text.isEmpty()) {
-            return "";
-        }
+        return instant(invocation, flag)
+                .map(time -> time.getEpochSecond() + String.format(".%09d", time.getNano()))
+                .orElse("");
+    }
+
+    public static Optional<Instant> instant(Invocation invocation, String flag) {
         try {
-            var time = Moment.parse(text, invocation.now());
-            return time.getEpochSecond() + String.format(".%09d", time.getNano());
+            return Optional.of(invocation.text(flag))
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> Moment.parse(text, invocation.now()));
         } catch (SyntaxFailure e) {
             throw new CommandFailure("invalid value for \"" + flag + "\": " + e.getMessage());
         }

@@ -82,7 +82,7 @@ final class RunFlags {
                         "Mounts in the long form: type=volume,source=data,target=/data",
                         MountOption::parse)
                 .list("tmpfs", "Directories in memory: TARGET[:OPTIONS]")
-                .text("volume-driver", "The driver of its new volumes: only local")
+                .text("volume-driver", "The driver of its new volumes")
                 .list("volumes-from", "Also mount the volumes of these containers: NAME[:ro]")
                 .bool("read-only", "Forbid changes to the image's files")
                 .bytes("shm-size", "Size of /dev/shm")

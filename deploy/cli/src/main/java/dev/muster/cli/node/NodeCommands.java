@@ -19,6 +19,7 @@ import dev.muster.cli.command.Queries;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Filters;
 import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.DesiredRoot;
 import dev.muster.cli.output.Inspection;
 import dev.muster.cli.output.Listing;
 import dev.muster.cli.output.NaturalOrder;
@@ -31,6 +32,7 @@ import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The commands of {@code muster node}. */
@@ -213,14 +215,33 @@ public final class NodeCommands {
                 .text("availability", "active, pause or drain")
                 .list("label-add", "Add or update labels: KEY=VALUE")
                 .list("label-rm", "Remove labels")
+                .bool("move-volumes", "Before a drain, move the volumes of its services to other nodes")
                 .text("role", "worker or manager");
     }
 
     private static int update(Invocation invocation) {
         String name = invocation.arguments().first();
-        ReadModifyWrite.make(
-                () -> invocation.call(ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))));
+        boolean drains = invocation
+                .arguments()
+                .find("availability")
+                .map(NodeCommands::availability)
+                .equals(Optional.of(Availability.AVAILABILITY_DRAIN));
+        if (invocation.is("move-volumes")) {
+            if (!drains) {
+                throw new CommandFailure("--move-volumes needs --availability drain");
+            }
+            // Wrong flags are refused before anything moves.
+            DrainedVolumes.move(
+                    invocation,
+                    changed(invocation, NodeNames.get(invocation, name)).getId());
+        }
+        var node = ReadModifyWrite.make(() -> invocation.call(
+                        ControlCalls.updateNode(), changed(invocation, NodeNames.get(invocation, name))))
+                .getNode();
         invocation.print(name);
+        if (drains) {
+            DrainedVolumes.warn(invocation, node, name);
+        }
         return 0;
     }
 

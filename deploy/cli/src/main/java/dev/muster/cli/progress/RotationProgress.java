@@ -6,7 +6,7 @@ import dev.muster.api.NodeState;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.Queries;
-import dev.muster.cli.node.DesiredRoot;
+import dev.muster.cli.output.DesiredRoot;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;

@@ -117,6 +117,7 @@ final class StackDeploy {
     }
 
     static String kind(StackAction action) {
-        return LetterCase.lower(action.getKind().name().substring("KIND_".length()));
+        return LetterCase.lower(action.getKind().name().substring("KIND_".length()))
+                .replace('_', ' ');
     }
 }

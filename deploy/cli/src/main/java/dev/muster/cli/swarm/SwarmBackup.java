@@ -3,6 +3,7 @@ package dev.muster.cli.swarm;
 import dev.muster.api.BackupRequest;
 import dev.muster.api.ConfirmBackupRequest;
 import dev.muster.api.NodeCalls;
+import dev.muster.api.SendStateRequest;
 import dev.muster.cli.command.CommandFailure;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.flag.Flags;
@@ -28,10 +29,22 @@ final class SwarmBackup {
     private SwarmBackup() {}
 
     static Flags backupFlags() {
-        return new Flags().quiet("Print nothing but errors");
+        return new Flags()
+                .quiet("Print nothing but errors")
+                .bool("to-target", "Send it to the backup target, instead of a file");
     }
 
     static int backup(Invocation invocation) {
+        if (invocation.is("to-target") != invocation.operands().isEmpty()) {
+            throw new CommandFailure("give either a file, - for standard output, or --to-target");
+        }
+        if (invocation.is("to-target")) {
+            var sent = invocation.call(NodeCalls.sendState(), SendStateRequest.getDefaultInstance());
+            if (!invocation.is("quiet")) {
+                invocation.print("The cluster's state is saved at " + sent.getAddress() + ".");
+            }
+            return 0;
+        }
         String name = invocation.arguments().first();
         if (name.equals(STDOUT)) {
             if (invocation.console().terminal().out()) {

@@ -31,8 +31,8 @@ public final class SwarmCommands {
                 Command.of("ca", "[OPTIONS]", "Show and rotate the root certificate", SwarmCa::flags, SwarmCa::run),
                 Command.of(
                         "backup",
-                        "[OPTIONS] FILE|-",
-                        "Write the state of the whole cluster to a file",
+                        "[OPTIONS] [FILE|-]",
+                        "Write the state of the whole cluster to a file, or to the backup target",
                         SwarmBackup::backupFlags,
                         SwarmBackup::backup),
                 Command.of("init", "[OPTIONS]", "Start a cluster", SwarmInit::flags, SwarmInit::run),
@@ -47,7 +47,7 @@ public final class SwarmCommands {
                 Command.of("leave", "[OPTIONS]", "Leave the cluster", SwarmCommands::leaveFlags, SwarmCommands::leave),
                 Command.of(
                         "restore",
-                        "[OPTIONS] FILE|-",
+                        "[OPTIONS] [FILE|-]",
                         "Restore a cluster from a backup on this node",
                         SwarmRestore::flags,
                         SwarmRestore::run),

@@ -43,7 +43,14 @@ final class SwarmRestore {
     static Flags flags() {
         return new Flags()
                 .text("advertise-addr", "Address for other nodes: IP or interface, :PORT")
+                .text("at", "time", "", "With --from: the newest state up to this time")
+                .text("credentials", "file", "", "With --from: file with lines KEY=VALUE, such as AWS_ACCESS_KEY_ID")
                 .text("data-path-addr", "Address for the containers' traffic: IP or interface")
+                .text(
+                        "from",
+                        "target",
+                        "",
+                        "Address of a backup target, instead of a file; asks for the state password")
                 .text("listen-addr", "node-addr", "0.0.0.0:2377", "Address to listen on")
                 .quiet("Print nothing but errors");
     }
@@ -54,10 +61,7 @@ final class SwarmRestore {
                 .setAdvertiseAddress(invocation.text("advertise-addr"))
                 .setDataPathAddress(invocation.text("data-path-addr"))
                 .build();
-        String name = invocation.arguments().first();
-        RestoreResponse response = name.equals(STDIN)
-                ? upload(invocation, request, invocation.console().in(), () -> keyOnTerminal(invocation))
-                : restore(invocation, request, Path.of(name).toAbsolutePath().normalize());
+        RestoreResponse response = restore(invocation, request);
         if (!invocation.is("quiet")) {
             invocation.print("Swarm restored as of "
                     + Instant.ofEpochSecond(response.getCreatedAt().getSeconds())
@@ -68,6 +72,22 @@ final class SwarmRestore {
                     + " themselves, others join again.");
         }
         return 0;
+    }
+
+    private static RestoreResponse restore(Invocation invocation, RestoreRequest request) {
+        if (invocation.text("from").isEmpty() == invocation.operands().isEmpty()) {
+            throw new CommandFailure("give either a file, - for standard input, or --from TARGET");
+        }
+        if (invocation.operands().isEmpty()) {
+            return TargetRestore.run(invocation, request, () -> key(invocation));
+        }
+        if (!invocation.text("at").isEmpty() || !invocation.text("credentials").isEmpty()) {
+            throw new CommandFailure("--at and --credentials need --from TARGET");
+        }
+        String name = invocation.arguments().first();
+        return name.equals(STDIN)
+                ? upload(invocation, request, invocation.console().in(), () -> keyOnTerminal(invocation))
+                : restore(invocation, request, Path.of(name).toAbsolutePath().normalize());
     }
 
     private static RestoreResponse restore(Invocation invocation, RestoreRequest request, Path file) {

@@ -9,10 +9,9 @@ public final class DaemonFailure extends RuntimeException {
      * Matches a quoted {@code docker} command that {@code muster} has too. The daemon's messages name commands for
      * docker's clients. Only quoted text is certain to be a command, and not part of the user's input.
      */
-    private static final Pattern DOCKER = Pattern.compile(
-            "(?<=[\"'`])docker (?=(client|config|container|context|image|info|network|node|registry|secret|service|"
-                    + "stack|swarm|system|user|version|volume)["
-                    + " \"'`])");
+    private static final Pattern DOCKER = Pattern.compile("(?<=[\"'`])docker"
+            + " (?=(backup|client|config|container|context|image|info|network|node|registry|secret|service|"
+            + "stack|swarm|system|user|version|volume)[ \"'`])");
 
     private final String code;
     private final String daemonMessage;

@@ -15,10 +15,12 @@ import dev.muster.cli.output.Row;
 import dev.muster.cli.transport.Route;
 import dev.muster.cli.value.Pairs;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The commands of {@code muster volume}. */
 public final class VolumeCommands {
@@ -29,6 +31,13 @@ public final class VolumeCommands {
     private VolumeCommands() {}
 
     public static List<Command> commands() {
+        return Stream.of(ofThisNode(), DataCommands.commands(), ClusterCommands.commands())
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Command::name))
+                .toList();
+    }
+
+    private static List<Command> ofThisNode() {
         return List.of(
                 Command.of(
                         "create",
@@ -46,7 +55,11 @@ public final class VolumeCommands {
                                 "ls",
                                 "[OPTIONS]",
                                 "List volumes",
-                                () -> new Flags().filter().format().quiet("Show names only"),
+                                () -> new Flags()
+                                        .bool("cluster", "Show only cluster volumes, with their status")
+                                        .filter()
+                                        .format()
+                                        .quiet("Show names only"),
                                 VolumeCommands::list)
                         .alias("list"),
                 Command.of(
@@ -68,7 +81,9 @@ public final class VolumeCommands {
         return new Flags()
                 .text("driver", 'd', "string", "local", "Driver")
                 .list("label", "Labels")
-                .list("opt", 'o', "map", "Options of the driver: type, device, o", _ -> {});
+                .list("opt", 'o', "map", "Options of the driver; local has type, device, o and size", _ -> {})
+                .addAll(ClusterCommands.createFlags())
+                .sort();
     }
 
     private static int create(Invocation invocation) {
@@ -78,7 +93,14 @@ public final class VolumeCommands {
         volume.put("Driver", flags.text("driver"));
         volume.put("DriverOpts", Pairs.map(flags.list("opt")));
         volume.put("Labels", Pairs.map(flags.list("label")));
+        ClusterCommands.spec(invocation).ifPresent(spec -> volume.put("ClusterVolumeSpec", spec));
         String created = invocation.daemon().json("POST", VOLUMES.part("create"), Json.compact(volume));
+        if (flags.list("label").stream()
+                .anyMatch(label -> label.startsWith("muster.backup") || label.startsWith("muster.standby"))) {
+            invocation
+                    .console()
+                    .warn("The labels for backups and standby copies have an effect only in the mount of a service.");
+        }
         invocation.print(JsonValue.parse(created).text("Name"));
         return 0;
     }
@@ -88,9 +110,17 @@ public final class VolumeCommands {
     }
 
     private static int list(Invocation invocation) {
-        var found = invocation.get(VOLUMES.filters(invocation.filters())).items("Volumes");
+        var found = invocation.get(VOLUMES.filters(invocation.filters())).items("Volumes").stream()
+                .filter(volume -> !invocation.is("cluster") || ClusterCommands.isOfCluster(volume))
+                .toList();
         Function<JsonValue, String> name = volume -> volume.text("Name");
-        return LISTING.list(invocation, "volumesFormat", NaturalOrder.sort(found, name), name, VolumeCommands::row);
+        return (invocation.is("cluster") ? ClusterCommands.LISTING : LISTING)
+                .list(
+                        invocation,
+                        invocation.is("cluster") ? "" : "volumesFormat",
+                        NaturalOrder.sort(found, name),
+                        name,
+                        volume -> ClusterCommands.withFields(row(volume), volume));
     }
 
     private static Row row(JsonValue volume) {
@@ -118,8 +148,9 @@ public final class VolumeCommands {
                 invocation,
                 "volume",
                 all
-                        ? " all volumes of this node that no task uses, also those of services that are stopped or scaled to 0."
-                                + "\n`muster node prune --named-volumes NODE` keeps the volumes that services name."
+                        ? " all volumes of this node that no task uses, also those of services that are stopped or"
+                                + " scaled to 0.\n"
+                                + "`muster node prune --named-volumes NODE` keeps the volumes that services name."
                         : " anonymous volumes of this node that no task uses.");
         Prune.printSpace(invocation.console(), prune(invocation, all, invocation.list("filter")));
         return 0;

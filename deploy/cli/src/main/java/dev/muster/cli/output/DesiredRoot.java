@@ -1,4 +1,4 @@
-package dev.muster.cli.node;
+package dev.muster.cli.output;
 
 import com.google.protobuf.ByteString;
 import dev.muster.api.Cluster;
@@ -46,7 +46,7 @@ public record DesiredRoot(ByteString trusted, ByteString pem, String publicKey) 
     }
 
     /** The node's TLS status, as {@code node ls} shows it. */
-    String status(Node node) {
+    public String status(Node node) {
         String known = node.getDescription().getTrustRootPem();
         if (known.isEmpty()) {
             return "Unknown";

@@ -1,0 +1,116 @@
+package dev.muster.cli.backup;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.ShownText;
+import dev.muster.api.Volume;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.Bytes;
+import dev.muster.cli.output.Listing;
+import dev.muster.cli.output.Row;
+import dev.muster.cli.progress.StorageProgress;
+import java.time.Instant;
+import java.util.stream.Stream;
+
+/** {@code muster backup ls}: the backups that managers know of, with the last attempt if it has failed. */
+final class BackupList {
+    private static final Listing LISTING = Listing.columns(
+            "Volume",
+            "VOLUME",
+            "Time",
+            "TIME",
+            "Node",
+            "NODE",
+            "Size",
+            "SIZE",
+            "Snapshot",
+            "SNAPSHOT",
+            "Result",
+            "RESULT");
+    private static final int SHORT_ID = 8;
+
+    private BackupList() {}
+
+    static Command command() {
+        return Command.of(
+                        "ls",
+                        "[OPTIONS] [VOLUME]",
+                        "List the backups of volumes",
+                        () -> new Flags().format(),
+                        BackupList::print)
+                .alias("list");
+    }
+
+    private static int print(Invocation invocation) {
+        var storage = StorageProgress.list(invocation);
+        var names = invocation.operands();
+        var volumes = storage.getVolumesList().stream()
+                .filter(volume -> names.isEmpty() || names.contains(volume.getName()) || names.contains(volume.getId()))
+                .toList();
+        if (volumes.isEmpty() && !names.isEmpty()) {
+            throw new CommandFailure("no backup of volume " + names.getFirst() + " is known");
+        }
+        LISTING.print(
+                invocation.console(),
+                invocation.text("format"),
+                volumes.stream().flatMap(BackupList::rows).toList());
+        var console = invocation.console();
+        if (!storage.hasTarget()) {
+            console.warn("The cluster has no backup target: muster backup target ADDRESS");
+        }
+        volumes.stream()
+                .filter(volume -> storage.getOverdueList().contains(volume.getId()))
+                .forEach(volume -> console.warn("The backup of " + volume.getId() + " is overdue since "
+                        + time(volume.getBackupDueAt()) + "."));
+        if (storage.getTarget().hasPruneFailure()) {
+            console.warn("Pruning or checking the backups has failed: "
+                    + ShownText.line(storage.getTarget().getPruneFailure().getMessage()));
+        }
+        return 0;
+    }
+
+    private static Stream<Row> rows(Volume volume) {
+        var failure = volume.getBackupFailure();
+        return Stream.concat(
+                volume.getBackupsList().stream()
+                        .map(backup -> Row.of(
+                                "Volume",
+                                volume.getId(),
+                                "Time",
+                                time(backup.getAt()),
+                                "Node",
+                                backup.getNode(),
+                                "Size",
+                                Bytes.onDisk(backup.getBytes()),
+                                "Snapshot",
+                                backup.getSnapshot()
+                                        .substring(
+                                                0,
+                                                Math.min(
+                                                        SHORT_ID,
+                                                        backup.getSnapshot().length())),
+                                "Result",
+                                "ok")),
+                Stream.of(Row.of(
+                                "Volume",
+                                volume.getId(),
+                                "Time",
+                                time(failure.getAt()),
+                                "Node",
+                                failure.getNode(),
+                                "Size",
+                                "",
+                                "Snapshot",
+                                "",
+                                "Result",
+                                "failed: " + ShownText.line(failure.getMessage())))
+                        .filter(_ -> volume.hasBackupFailure()));
+    }
+
+    /** As {@code volume restore --at} takes it. */
+    private static String time(Timestamp time) {
+        return Instant.ofEpochSecond(time.getSeconds()).toString();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.muster.cli.backup;
+
+import com.google.protobuf.Timestamp;
+import dev.muster.api.GetBackupTargetRequest;
+import dev.muster.api.RemoveBackupTargetRequest;
+import dev.muster.api.SetBackupTargetRequest;
+import dev.muster.api.StorageCalls;
+import dev.muster.api.StorageFailure;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.output.RelativeTime;
+import java.time.Instant;
+
+/** {@code backup target}. */
+final class TargetCommand {
+    private TargetCommand() {}
+
+    static Command command() {
+        return Command.of(
+                "target",
+                "[OPTIONS] [ADDRESS]",
+                "Show or set where backups go",
+                TargetCommand::flags,
+                TargetCommand::run);
+    }
+
+    private static Flags flags() {
+        return new Flags()
+                .text("credentials", "secret", "", "Secret with lines KEY=VALUE, such as AWS_ACCESS_KEY_ID")
+                .bool("password-stdin", "Read the two passwords from standard input, for a target that has backups")
+                .bool("rm", "Stop making backups; those at the target stay");
+    }
+
+    private static int run(Invocation invocation) {
+        if (!invocation.operands().isEmpty()) {
+            if (invocation.is("rm")) {
+                throw new CommandFailure("--rm takes no address");
+            }
+            set(invocation, invocation.arguments().first());
+        } else if (invocation.is("password-stdin")
+                || !invocation.text("credentials").isEmpty()) {
+            throw new CommandFailure("--credentials and --password-stdin need the target's address");
+        } else if (invocation.is("rm")) {
+            invocation.call(StorageCalls.removeBackupTarget(), RemoveBackupTargetRequest.getDefaultInstance());
+            invocation.print(
+                    "The cluster has no backup target now. The backups are still there, and need their passwords.");
+        } else {
+            show(invocation);
+        }
+        return 0;
+    }
+
+    private static void set(Invocation invocation, String address) {
+        var request =
+                SetBackupTargetRequest.newBuilder().setAddress(address).setCredentials(invocation.text("credentials"));
+        if (invocation.is("password-stdin")) {
+            request.setPasswords(PasswordText.both(invocation.console()));
+        }
+        var response = invocation.call(StorageCalls.setBackupTarget(), request.build());
+        invocation.print("Backups go to " + address + ".");
+        if (response.hasPasswords()) {
+            invocation.print("\n" + PasswordText.of(response.getPasswords())
+                    + "\n\n"
+                    + "Keep both outside the cluster. They are not shown again, and no backup can be read"
+                    + " without them.");
+        }
+        if (address.startsWith("/")) {
+            invocation.console().warn("Every node must have the same shared directory mounted at " + address + ".");
+        } else if (address.startsWith("sftp:")) {
+            invocation.console().warn("On every node, root must be able to log in there with ssh, without a question.");
+        }
+    }
+
+    private static void show(Invocation invocation) {
+        var response = invocation.call(StorageCalls.getBackupTarget(), GetBackupTargetRequest.getDefaultInstance());
+        if (!response.hasTarget()) {
+            invocation.print("The cluster has no backup target. Set one with: muster backup target ADDRESS");
+            return;
+        }
+        var target = response.getTarget();
+        var now = invocation.now();
+        invocation.print("Address:     " + target.getAddress());
+        invocation.print("State sent:  " + outcome(target.getStateSentAt(), target.getStateFailure(), now));
+        invocation.print("Pruned:      " + outcome(target.getPrunedAt(), target.getPruneFailure(), now));
+        invocation.print("Checked:     " + outcome(target.getCheckedAt(), StorageFailure.getDefaultInstance(), now));
+    }
+
+    private static String outcome(Timestamp done, StorageFailure failure, Instant now) {
+        return (done.getSeconds() == 0 ? "never" : RelativeTime.ago(done, now))
+                + (failure.hasAt()
+                        ? "; failed " + RelativeTime.ago(failure.getAt(), now) + " on " + failure.getNode() + ": "
+                                + failure.getMessage()
+                        : "");
+    }
+}

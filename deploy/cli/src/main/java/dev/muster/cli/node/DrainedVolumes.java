@@ -1,0 +1,52 @@
+package dev.muster.cli.node;
+
+import dev.muster.api.MoveNodeVolumesRequest;
+import dev.muster.api.Node;
+import dev.muster.api.StorageCalls;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.progress.StorageProgress;
+import dev.muster.cli.transport.DaemonFailure;
+
+/** The volumes of a node that is drained. */
+final class DrainedVolumes {
+    private DrainedVolumes() {}
+
+    /** While the node is still active, so that tasks run during the copy, and can start there again if it fails. */
+    static void move(Invocation invocation, String nodeId) {
+        try {
+            StorageProgress.await(
+                    invocation,
+                    invocation.call(
+                            StorageCalls.moveNodeVolumes(),
+                            MoveNodeVolumesRequest.newBuilder().setNode(nodeId).build()),
+                    false);
+        } catch (CommandFailure failure) {
+            throw new CommandFailure(failure.getMessage() + "\nThe node was not drained.");
+        }
+    }
+
+    /** Says that tasks will wait for their data. */
+    static void warn(Invocation invocation, Node node, String name) {
+        if (node.getDescription().getVolumesCount() == 0) {
+            return;
+        }
+        try {
+            var left = invocation.call(
+                    StorageCalls.moveNodeVolumes(),
+                    MoveNodeVolumesRequest.newBuilder()
+                            .setNode(node.getId())
+                            .setDryRun(true)
+                            .build());
+            if (left.getOperationsCount() + left.getRefusalsCount() > 0) {
+                invocation
+                        .console()
+                        .warn("Tasks wait for their volumes on " + name
+                                + ". To move these: muster node update --availability drain --move-volumes " + name);
+            }
+        } catch (DaemonFailure _) {
+            // A manager of an earlier version does not know the call.
+            invocation.console().warn("The volumes on " + name + " stay there, and tasks that use them may wait.");
+        }
+    }
+}

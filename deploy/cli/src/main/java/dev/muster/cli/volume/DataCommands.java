@@ -1,0 +1,147 @@
+package dev.muster.cli.volume;
+
+import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.ForgetVolumeRequest;
+import dev.muster.api.MoveVolumeRequest;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.StorageCalls;
+import dev.muster.api.StorageResponse;
+import dev.muster.cli.command.Command;
+import dev.muster.cli.command.CommandFailure;
+import dev.muster.cli.command.EachOf;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.command.TimeFlag;
+import dev.muster.cli.flag.Flags;
+import dev.muster.cli.progress.StorageProgress;
+import java.util.List;
+
+/** The commands of {@code muster volume} that managers carry out, for volumes on any node. */
+final class DataCommands {
+
+    private DataCommands() {}
+
+    static List<Command> commands() {
+        return List.of(
+                Command.of(
+                        "backup",
+                        "[OPTIONS] VOLUME",
+                        "Back up a volume now",
+                        () -> waiting().text("node", "The node, if several have a volume of this name"),
+                        DataCommands::backup),
+                Command.of(
+                        "cancel",
+                        "OPERATION [OPERATION...]",
+                        "Cancel backups, moves or restores",
+                        Flags::none,
+                        DataCommands::cancel),
+                Command.of(
+                        "forget",
+                        "VOLUME [VOLUME...]",
+                        "Forget where volumes are, and keep their data",
+                        Flags::none,
+                        DataCommands::forget),
+                Command.of(
+                        "move",
+                        "[OPTIONS] VOLUME [NODE]",
+                        "Move a volume and its tasks to another node",
+                        DataCommands::waiting,
+                        DataCommands::move),
+                Command.of(
+                        "promote",
+                        "[OPTIONS] VOLUME",
+                        "Use the standby copy of a volume whose node is lost",
+                        DataCommands::waiting,
+                        DataCommands::promote),
+                Command.of(
+                        "restore",
+                        "[OPTIONS] [VOLUME]",
+                        "Replace a volume's data with a backup",
+                        DataCommands::restoreFlags,
+                        DataCommands::restore),
+                Command.of(
+                        "status",
+                        "[OPTIONS]",
+                        "Show where data is, its backups and its standby copies",
+                        () -> new Flags().format(),
+                        StorageStatus::print));
+    }
+
+    private static Flags waiting() {
+        return new Flags().bool("detach", 'd', "Print the operation's id, and do not wait");
+    }
+
+    private static int await(Invocation invocation, StorageResponse begun) {
+        StorageProgress.await(invocation, begun, invocation.is("detach"));
+        return 0;
+    }
+
+    private static int backup(Invocation invocation) {
+        var request = BackupVolumeRequest.newBuilder()
+                .setName(invocation.arguments().first())
+                .setNode(invocation.text("node"));
+        return await(invocation, invocation.call(StorageCalls.backupVolume(), request.build()));
+    }
+
+    private static int move(Invocation invocation) {
+        var operands = invocation.operands();
+        var request = MoveVolumeRequest.newBuilder()
+                .setName(operands.getFirst())
+                .setNode(operands.size() > 1 ? operands.getLast() : "");
+        return await(invocation, invocation.call(StorageCalls.moveVolume(), request.build()));
+    }
+
+    private static int promote(Invocation invocation) {
+        var request =
+                PromoteVolumeRequest.newBuilder().setName(invocation.arguments().first());
+        return await(invocation, invocation.call(StorageCalls.promoteVolume(), request.build()));
+    }
+
+    private static Flags restoreFlags() {
+        return waiting()
+                .text("as", "Restore into a new volume of this name")
+                .text("at", "The newest backup up to this time: 2026-01-02T03:00:00Z, or 2h for two hours ago")
+                .bool("missing", "Restore all volumes whose node is down or removed")
+                .text("node", "The node that gets the data");
+    }
+
+    private static int restore(Invocation invocation) {
+        boolean missing = invocation.is("missing");
+        if (missing != invocation.operands().isEmpty()) {
+            throw new CommandFailure("give either a volume or --missing");
+        }
+        if (missing && !invocation.text("as").isEmpty()) {
+            throw new CommandFailure("--as names one volume, so it cannot be used with --missing");
+        }
+        var request = RestoreVolumeRequest.newBuilder()
+                .setMissing(missing)
+                .setName(missing ? "" : invocation.arguments().first())
+                .setNode(invocation.text("node"))
+                .setNewName(invocation.text("as"));
+        // A time in whole seconds, as lists show it, includes that second.
+        TimeFlag.instant(invocation, "at")
+                .ifPresent(at -> request.getAtBuilder().setSeconds(at.getEpochSecond()));
+        var begun = invocation.call(StorageCalls.restoreVolume(), request.build());
+        if (begun.getOperationsCount() + begun.getRefusalsCount() == 0) {
+            invocation.console().warn("No recorded volume is on a node that is down or removed.");
+        }
+        return await(invocation, begun);
+    }
+
+    private static int cancel(Invocation invocation) {
+        return EachOf.echo(
+                invocation,
+                id -> invocation.call(
+                        StorageCalls.cancelStorageOperation(),
+                        CancelStorageOperationRequest.newBuilder().setId(id).build()));
+    }
+
+    private static int forget(Invocation invocation) {
+        return EachOf.echo(
+                invocation,
+                name -> invocation.call(
+                        StorageCalls.forgetVolume(),
+                        ForgetVolumeRequest.newBuilder().setName(name).build()));
+    }
+}

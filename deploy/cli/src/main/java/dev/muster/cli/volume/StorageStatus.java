@@ -1,0 +1,100 @@
+package dev.muster.cli.volume;
+
+import dev.muster.api.ListStorageResponse;
+import dev.muster.api.ShownText;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.cli.command.Invocation;
+import dev.muster.cli.output.Listing;
+import dev.muster.cli.output.RelativeTime;
+import dev.muster.cli.output.Row;
+import dev.muster.cli.progress.StorageProgress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code muster volume status}: the records of volumes, and the operations that are under way. */
+final class StorageStatus {
+    private static final Listing VOLUMES = Listing.columns(
+            "Name", "VOLUME", "Node", "NODE", "Backup", "LAST BACKUP", "Standby", "STANDBY COPY", "Problem", "PROBLEM");
+    private static final Listing OPERATIONS =
+            Listing.columns("ID", "OPERATION", "Title", "WHAT", "Since", "SINCE", "Status", "STATUS");
+
+    /** How long the end of an operation that a user has asked for is shown. */
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    private StorageStatus() {}
+
+    static int print(Invocation invocation) {
+        var storage = StorageProgress.list(invocation);
+        var now = invocation.now();
+        VOLUMES.print(
+                invocation.console(),
+                invocation.text("format"),
+                storage.getVolumesList().stream()
+                        .map(volume -> row(storage, volume, now))
+                        .toList());
+        var operations = storage.getOperationsList().stream()
+                .filter(one -> !StorageOperations.ended(one)
+                        || Timestamps.instant(one.getStepAt()).plus(RECENT).isAfter(now))
+                .map(one -> Row.of(
+                        "ID",
+                        one.getId(),
+                        "Title",
+                        StorageOperations.title(one, id -> storage.getHostnamesOrDefault(id, id)),
+                        "Since",
+                        RelativeTime.ago(one.getStepAt(), now),
+                        "Status",
+                        ShownText.line(StorageOperations.status(one))))
+                .toList();
+        if (invocation.text("format").isEmpty() && !operations.isEmpty()) {
+            invocation.print("");
+            OPERATIONS.print(invocation.console(), "", operations);
+        }
+        return 0;
+    }
+
+    private static Row row(ListStorageResponse storage, Volume volume, Instant now) {
+        var standby = volume.getStandby();
+        return Row.of(
+                "Name",
+                volume.getId(),
+                "Node",
+                volume.getHome().isEmpty() ? "(no data)" : node(storage, volume.getHome(), volume.getHomeName()),
+                "Backup",
+                volume.getBackupsCount() == 0
+                        ? ""
+                        : RelativeTime.ago(volume.getBackupsList().getLast().getAt(), now),
+                "Standby",
+                volume.hasStandby()
+                        ? node(storage, standby.getNodeId(), "a node") + ", " + RelativeTime.ago(standby.getAt(), now)
+                        : "",
+                "Problem",
+                ShownText.line(String.join("; ", problems(storage, volume))));
+    }
+
+    private static String node(ListStorageResponse storage, String id, String lastName) {
+        return storage.containsHostnames(id)
+                ? storage.getHostnamesOrThrow(id) + (storage.getDownList().contains(id) ? " (down)" : "")
+                : lastName + " (removed)";
+    }
+
+    private static List<String> problems(ListStorageResponse storage, Volume volume) {
+        var problems = new ArrayList<String>();
+        if (volume.hasBackupDueAt() && !storage.hasTarget()) {
+            problems.add("no backup target");
+        }
+        if (storage.getOverdueList().contains(volume.getId())) {
+            problems.add("backup overdue");
+        }
+        if (volume.hasBackupFailure()) {
+            problems.add("backup failed: " + volume.getBackupFailure().getMessage());
+        }
+        if (volume.hasStandbyFailure()) {
+            problems.add("standby copy failed: " + volume.getStandbyFailure().getMessage());
+        }
+        return problems;
+    }
+}
