@@ -27,6 +27,12 @@
         </tbody>
       </table>
     @endif
+    @if(view.drain().hasVolumes())
+      <p>
+        A drain moves no data. To keep these tasks running, first move each volume on <a href="/volumes">its page</a>,
+        or add <code>--move-volumes</code> to the command.
+      </p>
+    @endif
   `)
 @template.dialog(
   id = "pause",

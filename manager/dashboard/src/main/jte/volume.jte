@@ -8,6 +8,7 @@
   frame = frame,
   crumb = @`<a href="/volumes">Volumes</a> / ${view.name()}`,
   content = @`
+    @template.storageProblems(problems = view.problems())
     <section class="section">
       <header>
         <h2>Data</h2>
@@ -34,9 +35,18 @@
             <tbody>
               @for(var location : view.locations())
                 <tr>
-                  <th scope="row"><a href="/nodes/${location.node().id()}">${location.node().name()}</a></th>
+                  <th scope="row">
+                    @if(location.node().isRemoved())
+                      ${location.node().name()}
+                    @else
+                      <a href="/nodes/${location.node().id()}">${location.node().name()}</a>
+                    @endif
+                    @if(location.unused())
+                      <span class="muted">other data of this name, not in use</span>
+                    @endif
+                  </th>
                   <td>@template.status(mark = location.node().mark(), text = location.node().status())</td>
-                  <td class="num">@if(may)
+                  <td class="num">@if(may && !location.node().isRemoved())
                     <form data-path="/do/volume-size">
                       @template.fields(fields = location.fields())
                       <button class="plain">Size</button><%--
@@ -55,6 +65,10 @@
         </div>
       @endif
     </section>
+    @for(int i = 0; i < view.copies().size(); i++)
+      !{var suffix = i == 0 ? "" : "-" + i;}
+      @template.volumeCopies(copies = view.copies().get(i), name = view.name(), suffix = suffix, may = may)
+    @endfor
     <section class="section">
       @template.heading(title = "Used by")
       <div>@template.usedBy(users = view.users())</div>

@@ -6,7 +6,9 @@
 @for(int i = 0; i < row.nodes().size(); i++)
   !{var node = row.nodes().get(i);}
   !{var comma = i + 1 < row.nodes().size() ? "," : "";}
-  @if(node.mark().isTrouble())
+  @if(node.isRemoved())
+    <i class="mark ${node.mark().css()}"></i>${node.name()} <span class="muted">${node.status()}</span>${comma}
+  @elseif(node.mark().isTrouble())
     <i class="mark ${node.mark().css()}"></i><a href="/nodes/${node.id()}">${node.name()}</a>
     <span class="muted">${node.status()}</span>${comma}
   @else

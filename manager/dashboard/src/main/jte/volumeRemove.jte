@@ -10,6 +10,7 @@
   <form data-path="/do/remove-volume" data-changes-contents>
     @template.fields(fields = fields)
     <p>It goes from the disk of this node for good. Other nodes keep theirs.</p>
+    <p>A volume plugin, however, may delete the data for all nodes.</p>
     @if(!needed.isEmpty())
       <p><i class="mark warn"></i> It is needed by ${needed}, which would find it empty on this node.</p>
     @endif

@@ -4,7 +4,7 @@
 @param VolumesView view
 @template.frame(frame = frame, content = @`
   <section class="section">
-    @template.heading(title = "Volumes", note = "Each is on the disk of a node.")
+    @template.heading(title = "Volumes", note = "A local one is on the disk of a node.")
     <div class="stack">
       @template.filter(filter = view.volumes().filter(), what = "name, service, node")
       @if(!view.volumes().rows().isEmpty())
@@ -13,6 +13,10 @@
             <tr>
               <th>Name</th>
               <th>Data on</th>
+              @if(view.hasCopies())
+                <th>Last backup</th>
+                <th>Standby copy</th>
+              @endif
               <th>Services</th>
               <th>Driver</th>
             </tr>
@@ -23,7 +27,26 @@
                 <th scope="row"><a href="/volumes/${row.name()}">${row.name()}</a></th>
                 <td>
                   @template.volumeNodes(row = row)
+                  @for(var problem : row.problems().stream().limit(2).toList())
+                    <div>@template.status(mark = problem.mark(), text = problem.text())</div>
+                  @endfor
                 </td>
+                @if(view.hasCopies())
+                  <td data-label="Last backup">
+                    @if(row.backup().isPresent())
+                      @template.age(age = row.backup().get()) ago
+                    @else
+                      <span class="muted">none</span>
+                    @endif
+                  </td>
+                  <td data-label="Standby copy">
+                    @if(row.standby().isPresent())
+                      ${row.standby().get().node()}, @template.age(age = row.standby().get().at()) ago
+                    @else
+                      <span class="muted">none</span>
+                    @endif
+                  </td>
+                @endif
                 <td class="wide">@template.usedBy(users = row.users())</td>
                 <td class="secondary">${row.driver()}</td>
               </tr>
@@ -33,9 +56,37 @@
       @endif
       @template.pager(page = view.volumes(), what = "volumes")
       <p class="muted">
-        Listed are the volumes that services name, and other named volumes with data on a node's disk. The page of
-        each <a href="/nodes">node</a> lists all its volumes, anonymous and empty ones too, with their sizes.
+        Listed are the volumes that services name, and other named volumes with data on a node's disk or with backups.
+        The page of each <a href="/nodes">node</a> lists all its volumes, anonymous and empty ones too, with their
+        sizes.
       </p>
     </div>
   </section>
+  @if(!view.clusterVolumes().isEmpty())
+    <section class="section">
+      @template.heading(title = "Cluster volumes", note = "A CSI driver keeps them outside the nodes.")
+      <table class="responsive">
+        <thead>
+          <tr>
+            <th>Name</th>
+            <th>Status</th>
+            <th>Attached to</th>
+            <th>Services</th>
+            <th>Driver</th>
+          </tr>
+        </thead>
+        <tbody>
+          @for(var row : view.clusterVolumes())
+            <tr>
+              <th scope="row">${row.name()}</th>
+              <td class="wide">@template.status(mark = row.mark(), text = row.status())</td>
+              <td data-label="Attached to">${row.nodes()}</td>
+              <td class="wide">@template.usedBy(users = row.users())</td>
+              <td class="secondary">${row.driver()}</td>
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+    </section>
+  @endif
 `)

@@ -50,6 +50,7 @@ final class Actions {
         NodeActions.addTo(actions);
         PruneActions.addTo(actions);
         ObjectActions.addTo(actions);
+        StorageActions.addTo(actions);
         PayloadActions.addTo(actions);
         RegistryActions.addTo(actions);
         ClusterActions.addTo(actions);

@@ -170,8 +170,8 @@ record PageRenderer(Request request, Views.View cluster, PageModel model, String
 
     String volumes() {
         return isList()
-                ? render(JtevolumesGenerated::render, VolumesView.of(model.state(), request.query()))
-                : render(JtevolumeGenerated::render, "volume", VolumeView.of(model.state(), request.name()));
+                ? render(JtevolumesGenerated::render, VolumesView.of(model, request.query()))
+                : render(JtevolumeGenerated::render, "volume", VolumeView.of(model, request.name()));
     }
 
     String account(Reader reader) {

@@ -17,7 +17,10 @@ import dev.muster.api.Secret;
 import dev.muster.api.SecretSpec;
 import dev.muster.api.Stack;
 import dev.muster.api.StackFile;
+import dev.muster.api.StorageFailure;
 import dev.muster.api.User;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
 import dev.muster.http.Route;
@@ -68,6 +71,8 @@ class NarrowViewTest {
             "registries",
             "volumes",
             "volumes/shop_data",
+            "volumes/shop_old",
+            "health",
             "users/ann",
             "audit");
 
@@ -75,7 +80,7 @@ class NarrowViewTest {
     private static final String OBJECT_OF_SHOP = "(?s)<main.*(?<!There is no [a-z]{1,9} )shop(_|[.]yml|</a></th>)";
 
     /** They show no object of a stack. */
-    private static final Set<String> OTHER_PAGES = Set.of("account", "health", "{page...}");
+    private static final Set<String> OTHER_PAGES = Set.of("account", "{page...}");
 
     private final Simulation cluster = new Simulation(1);
 
@@ -103,6 +108,13 @@ class NarrowViewTest {
         cluster.put(Config.newBuilder()
                 .setId("c1")
                 .setSpec(ConfigSpec.newBuilder().setAnnotations(inShop("shop_conf")))
+                .build());
+        cluster.put(Volume.newBuilder()
+                .setId("shop_old")
+                .setName("shop_old")
+                .setHome("gone")
+                .addBackups(VolumeBackup.getDefaultInstance())
+                .setBackupFailure(StorageFailure.newBuilder().setMessage("no space"))
                 .build());
         cluster.run(Duration.ofSeconds(5));
         var log = new LocalLog(new ClusterStates(cluster.state()));

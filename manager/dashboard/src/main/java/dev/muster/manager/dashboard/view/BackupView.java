@@ -2,6 +2,7 @@ package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Cluster;
 import dev.muster.api.LastBackup;
+import dev.muster.api.Timestamps;
 import java.time.Duration;
 
 /** The last backup of the cluster, for the health page. Pure. */
@@ -10,6 +11,10 @@ public record BackupView(Mark mark, String text) {
     private static final Duration OLD = Duration.ofDays(7);
 
     static BackupView of(PageModel model, Cluster cluster) {
+        Age sent = model.age(cluster.getBackupTarget().getStateSentAt());
+        if (sent.at().isAfter(Timestamps.instant(cluster.getLastBackup().getAt()))) {
+            return of(sent, "went to the backup target at " + sent.clock());
+        }
         if (!cluster.hasLastBackup()) {
             return new BackupView(Mark.WARN, "No backup is on record.");
         }
@@ -17,8 +22,11 @@ public record BackupView(Mark mark, String text) {
         Age age = model.age(last.getAt());
         String made =
                 age.clock() + (last.getUser().isEmpty() ? "" : " by " + last.getUser()) + " on " + last.getManager();
+        return of(age, "was made at " + made);
+    }
+
+    private static BackupView of(Age age, String how) {
         boolean old = Duration.between(age.at(), age.now()).compareTo(OLD) >= 0;
-        return new BackupView(
-                old ? Mark.WARN : Mark.OK, "The last backup is " + age.text() + " old. It was made at " + made + ".");
+        return new BackupView(old ? Mark.WARN : Mark.OK, "The last backup is " + age.text() + " old. It " + how + ".");
     }
 }

@@ -5,7 +5,7 @@ package dev.muster.manager.dashboard.view;
  *
  * @param text a clause that says all that is known: {@code its health check fails: connection refused}
  * @param brief a few words, for lists that repeat it: {@code health check failed}
- * @param subject the registry or the service that it is about; empty for other kinds
+ * @param subject the registry, the service or the volume that it is about; empty for other kinds
  * @param original the error as the API and the command give it
  */
 public record Cause(Kind kind, String text, String brief, String subject, String original) {
@@ -28,6 +28,8 @@ public record Cause(Kind kind, String text, String brief, String subject, String
         PLACEMENT,
         RESERVATION,
         DEPENDENCY,
+        /** A task waits for its data. */
+        VOLUME,
         /** Nothing in the service: a node or a registry. */
         ELSEWHERE,
         /** The error is not known, and is shown as it is. */

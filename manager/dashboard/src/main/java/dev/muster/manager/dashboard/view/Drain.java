@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  *
  * @param summary how many of its tasks move, and how many do not
  * @param button the button's text, which names the worst consequence
+ * @param hasVolumes whether tasks would wait for their volumes
  */
-public record Drain(String title, String summary, List<Effect> effects, String button) {
+public record Drain(String title, String summary, List<Effect> effects, String button, boolean hasVolumes) {
 
     /** The effect on the tasks of one service. */
     public record Effect(Mark mark, String service, long tasks, String what) {}
@@ -53,7 +54,10 @@ public record Drain(String title, String summary, List<Effect> effects, String b
                 effects,
                 stuck.isEmpty()
                         ? "Drain"
-                        : "Drain and stop " + (stuck.size() == 1 ? stuck.getFirst() : stuck.size() + " services"));
+                        : "Drain and stop " + (stuck.size() == 1 ? stuck.getFirst() : stuck.size() + " services"),
+                tasks.keySet().stream()
+                        .flatMap(id -> state.service(id).stream())
+                        .anyMatch(service -> heldBy(state, node, service).isPresent()));
     }
 
     private static long tasks(List<Effect> effects, Mark mark) {

@@ -132,9 +132,11 @@ final class ErrorTexts {
                     "waits for $1"),
             new Rule(Kind.DEPENDENCY, "(waits for (\\S+), and there is no service.*)", "$1", "waits for $2"),
             new Rule(Kind.DEPENDENCY, "(waits for (?<subject>\\S+) .*)", "$1", "waits for $2"),
+            new Rule(Kind.VOLUME, "(volume (?<subject>\\S+) is held for .*)", "its $1", "its volume is held"),
+            new Rule(Kind.VOLUME, "(volume (?<subject>\\S+) is on .*)", "its $1", "its volume is elsewhere"),
             new Rule(
-                    Kind.ELSEWHERE,
-                    NO_NODE + "(volumes? .* on .*); the volume label",
+                    Kind.VOLUME,
+                    NO_NODE + "(volumes? (?<subject>[^ ,]+).* on .*); the volume label",
                     "its $1",
                     "its volume is elsewhere"),
             new Rule(

@@ -10,6 +10,7 @@ import dev.muster.manager.placement.Constraints;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.placement.HostAccess;
 import dev.muster.manager.placement.Platforms;
+import dev.muster.manager.placement.VolumeRecords;
 import dev.muster.manager.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,9 @@ final class Failover {
     /** The volume that holds the task on its node. */
     static Optional<String> volume(ClusterState state, Service service, Task task) {
         return HomeVolumes.exclusive(service.getSpec(), state.revision(task), task.getSlot()).stream()
-                .filter(volume -> state.nodesWithVolume(volume).contains(task.getNodeId()))
+                .filter(volume ->
+                        VolumeRecords.on(state, volume, task.getNodeId()).isPresent()
+                                || state.nodesWithVolume(volume).contains(task.getNodeId()))
                 .findFirst();
     }
 

@@ -46,8 +46,23 @@ public record Fix(String label, String address, String dialog, UserRole role) {
                         ? List.of()
                         : List.of(new Fix(
                                 "See what it waits for", "/services/" + encoded(cause.subject()), "", UserRole.VIEWER));
+            case VOLUME -> List.of(volume(cause));
             case EXIT, ELSEWHERE, UNKNOWN -> List.of();
         };
+    }
+
+    /** The scheduler's explanation names the best copy of a lost volume. */
+    private static Fix volume(Cause cause) {
+        String page = "/volumes/" + encoded(cause.subject());
+        if (cause.text().contains("muster volume promote")) {
+            return new Fix("Promote the copy…", page, "promote", UserRole.OPERATOR);
+        }
+        if (cause.text().contains("muster volume restore")) {
+            return new Fix("Restore…", page, "restore", UserRole.OPERATOR);
+        }
+        return cause.text().matches(".*(is held for|which is (down|removed|not connected)).*")
+                ? new Fix("See the volume", page, "", UserRole.VIEWER)
+                : new Fix("Move the volume…", page, "move", UserRole.OPERATOR);
     }
 
     /** The changes that address a cause, and a restart if the slot gets no further task by itself. */

@@ -30,6 +30,7 @@ public record HealthView(
         Optional<Freshness.Peer> leader,
         Size size,
         BackupView backup,
+        List<Problem> problems,
         List<Certificate> certificates,
         List<Fact> facts,
         ClusterSettingsView settings,
@@ -57,8 +58,9 @@ public record HealthView(
                 .map(node -> manager(model, node, freshness))
                 .toList();
         Cluster cluster = state.cluster().orElse(Cluster.getDefaultInstance());
+        List<Problem> problems = StorageProblems.of(model);
         return new HealthView(
-                summary(state),
+                StorageProblems.added(summary(state), problems),
                 managers,
                 state.managers().values().stream()
                         .filter(node -> node.getManagerStatus().getLeader() && !freshness.readOnly())
@@ -67,8 +69,9 @@ public record HealthView(
                         .findFirst(),
                 size(state),
                 BackupView.of(model, cluster),
+                problems,
                 certificates(model, cluster),
-                facts(cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
+                facts(model, cluster, ClusterSettingsView.of(ClusterSettings.inForce(cluster))),
                 ClusterSettingsView.of(ClusterSettings.inForce(cluster)),
                 Map.of("version", Long.toString(cluster.getMeta().getVersion())));
     }
@@ -177,7 +180,7 @@ public record HealthView(
                         "health");
     }
 
-    private static List<Fact> facts(Cluster cluster, ClusterSettingsView settings) {
+    private static List<Fact> facts(PageModel model, Cluster cluster, ClusterSettingsView settings) {
         return List.of(
                 new Fact("name", settings.name().isEmpty() ? "none" : settings.name()),
                 new Fact("id", cluster.getId()),
@@ -191,6 +194,21 @@ public record HealthView(
                         "certificates",
                         "of nodes are valid for "
                                 + Words.duration(ClusterSettings.certificateLifetime(cluster.getSpec()))),
-                new Fact("snapshots", "every " + settings.interval() + " log entries"));
+                new Fact("snapshots", "every " + settings.interval() + " log entries"),
+                new Fact(
+                        "backup target",
+                        cluster.hasBackupTarget() ? cluster.getBackupTarget().getAddress() : "none"),
+                new Fact("state saved", saved(model, cluster)));
+    }
+
+    private static String saved(PageModel model, Cluster cluster) {
+        List<String> copies = cluster.getSavedStatesMap().entrySet().stream()
+                .filter(saved -> model.state().managers().containsKey(saved.getKey())
+                        && saved.getValue().hasAt())
+                .map(saved -> "on " + saved.getValue().getManager() + " "
+                        + model.age(saved.getValue().getAt()).text() + " ago")
+                .sorted()
+                .toList();
+        return copies.isEmpty() ? "not yet" : String.join(", ", copies);
     }
 }

@@ -52,7 +52,8 @@ public record Overview(
 
     public static Overview of(PageModel model, Query query) {
         ClusterState state = model.state();
-        List<Problem> problems = problems(model);
+        List<Problem> storage = StorageProblems.of(model);
+        List<Problem> problems = problems(model, storage);
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
@@ -68,7 +69,7 @@ public record Overview(
             unknown.add("group=" + grouping.by());
         }
         String highlighted = query.text("service");
-        Summary summary = ClusterHealth.of(model).summary();
+        Summary summary = StorageProblems.added(ClusterHealth.of(model).summary(), storage);
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
                 || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);
@@ -95,8 +96,9 @@ public record Overview(
                 model.services().isEmpty());
     }
 
-    private static List<Problem> problems(PageModel model) {
+    private static List<Problem> problems(PageModel model, List<Problem> storage) {
         List<Problem> problems = new ArrayList<>(nodes(model));
+        problems.addAll(storage);
         model.services().stream()
                 .filter(service -> service.mark().isTrouble())
                 .sorted(Comparator.comparing(ServiceHealth::since))

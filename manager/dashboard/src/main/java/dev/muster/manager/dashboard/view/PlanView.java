@@ -193,7 +193,7 @@ public record PlanView(
     }
 
     private static String word(Kind kind) {
-        return LetterCase.lower(kind.name().substring("KIND_".length()));
+        return LetterCase.lower(kind.name().substring("KIND_".length())).replace('_', ' ');
     }
 
     static Field field(FieldChange change) {

@@ -1,11 +1,13 @@
 package dev.muster.manager.dashboard.view;
 
 import dev.muster.api.Mount;
+import dev.muster.api.Node;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskSpec;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.api.Volume;
 import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
@@ -13,13 +15,15 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The list of volumes: named volumes that have content or that a service uses. Pure. */
-public record VolumesView(Summary summary, Page<Row> volumes) implements PageView {
+/** The list of volumes: named volumes that have content or a record, or that a service uses. Pure. */
+public record VolumesView(Summary summary, Page<Row> volumes, List<ClusterVolumeRow> clusterVolumes)
+        implements PageView {
     private static final int MAX_NODES = 4;
 
     /**
@@ -27,12 +31,38 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
      *
      * @param nodes on which it has content or is mounted
      * @param more the number of such nodes that are not named
+     * @param backup the time of its last backup; if nodes have their own volumes, the oldest of these times
      */
-    public record Row(String name, String driver, List<Location> nodes, int more, UsedBy users) {}
+    public record Row(
+            String name,
+            String driver,
+            List<Location> nodes,
+            int more,
+            UsedBy users,
+            Optional<Age> backup,
+            Optional<VolumeCopies.Standby> standby,
+            List<Problem> problems) {}
 
-    public record Location(String id, String name, Mark mark, String status) {}
+    public record Location(String id, String name, Mark mark, String status) {
+        private static final String REMOVED = "removed";
 
-    public static VolumesView of(ClusterState state, Query query) {
+        static Location of(Node node) {
+            return new Location(node.getId(), Nodes.name(node), Nodes.mark(node), Nodes.status(node));
+        }
+
+        public boolean isRemoved() {
+            return status.equals(REMOVED);
+        }
+    }
+
+    /** Whether the list needs the columns for backups and standby copies. */
+    public boolean hasCopies() {
+        return volumes.rows().stream()
+                .anyMatch(row -> row.backup().isPresent() || row.standby().isPresent());
+    }
+
+    public static VolumesView of(PageModel model, Query query) {
+        ClusterState state = model.state();
         var names = uses(state);
         state.nodes()
                 .values()
@@ -40,25 +70,29 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
                         .getVolumesList()
                         .forEach(name -> names.computeIfAbsent(name, _ -> new Use())));
         List<Row> rows = names.entrySet().stream()
-                .map(volume -> row(state, volume.getKey(), volume.getValue()))
+                .map(volume -> row(model, volume.getKey(), volume.getValue()))
                 .toList();
+        var ofCluster = ClusterVolumeRow.all(state);
         return new VolumesView(
-                summary(rows),
+                StorageProblems.added(
+                        ClusterVolumeRow.summary(ofCluster, summary(rows), rows.isEmpty()),
+                        rows.stream().flatMap(row -> row.problems().stream()).toList()),
                 Page.of(
                         rows,
                         row -> String.join(
                                 " ", row.name(), row.driver(), row.users().text(), hosts(row)),
-                        query));
+                        query),
+                ofCluster);
     }
 
     private static String hosts(Row row) {
         return String.join(" ", row.nodes().stream().map(Location::name).toList());
     }
 
-    /** The services that name a volume, and the nodes on which running tasks have mounted it. */
-    record Use(List<Service> services, Set<String> nodes) {
+    /** The services that name a volume, the nodes on which running tasks have mounted it, and its records. */
+    record Use(List<Service> services, Set<String> nodes, List<Volume> records) {
         Use() {
-            this(new ArrayList<>(), new TreeSet<>());
+            this(new ArrayList<>(), new TreeSet<>(), new ArrayList<>());
         }
     }
 
@@ -96,6 +130,11 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
                 use.nodes().addAll(there);
             });
         }
+        state.volumes()
+                .values()
+                .forEach(volume -> uses.computeIfAbsent(volume.getName(), _ -> new Use())
+                        .records()
+                        .add(volume));
         return uses;
     }
 
@@ -106,24 +145,48 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
                 .toList();
     }
 
-    static Row row(ClusterState state, String name, Use use) {
+    static Row row(PageModel model, String name, Use use) {
         List<Service> services = use.services();
-        List<Location> locations = locations(state, name, use);
+        List<Location> locations = locations(model.state(), name, use);
         return new Row(
                 name,
                 driver(name, services),
                 locations.stream().limit(MAX_NODES).toList(),
                 Math.max(0, locations.size() - MAX_NODES),
-                UsedBy.of(services.stream().map(UsedBy::name).toList()));
+                UsedBy.of(services.stream().map(UsedBy::name).toList()),
+                use.records().stream()
+                        .filter(volume -> volume.getBackupsCount() > 0)
+                        .map(volume ->
+                                model.age(volume.getBackupsList().getLast().getAt()))
+                        .min(Comparator.comparing(Age::at)),
+                use.records().stream()
+                        .flatMap(volume -> VolumeCopies.Standby.of(model, volume).stream())
+                        .findFirst(),
+                use.records().stream()
+                        .flatMap(volume -> StorageProblems.of(model, volume).stream())
+                        .toList());
     }
 
-    /** The nodes on which the volume has content, or on which a running task has mounted it. */
+    /** The nodes on which the volume has content or is mounted. A recorded home wins over what nodes report. */
     static List<Location> locations(ClusterState state, String name, Use use) {
-        return Stream.concat(state.nodesWithVolume(name).stream(), use.nodes().stream())
-                .distinct()
+        var homed = use.records().stream()
+                .filter(volume -> !volume.getHome().isEmpty())
+                .toList();
+        Stream<String> reported =
+                homed.stream().anyMatch(volume -> volume.getId().equals(name))
+                        ? Stream.empty()
+                        : state.nodesWithVolume(name).stream();
+        var known = Stream.concat(reported, use.nodes().stream())
                 .flatMap(id -> state.node(id).stream())
-                .sorted(Comparator.comparing(Nodes::name))
-                .map(node -> new Location(node.getId(), Nodes.name(node), Nodes.mark(node), Nodes.status(node)))
+                .map(Location::of);
+        var homes = homed.stream()
+                .map(volume -> state.node(volume.getHome())
+                        .map(Location::of)
+                        .orElseGet(() ->
+                                new Location(volume.getHome(), volume.getHomeName(), Mark.BAD, Location.REMOVED)));
+        return Stream.concat(known, homes)
+                .distinct()
+                .sorted(Comparator.comparing(Location::name))
                 .toList();
     }
 
@@ -157,7 +220,7 @@ public record VolumesView(Summary summary, Page<Row> volumes) implements PageVie
                         ? Words.count(away, "volume is", "volumes are") + " on nodes that are down."
                         : left == 0 ? all + ", all in use." : all + ", " + left + " without a service.",
                 away > 0
-                        ? "The data is there again when the node is."
+                        ? "The data is there again when the node is. A volume's page shows the copies that it has."
                         : "A volume without a service is left over, or belongs to a stand-alone container.",
                 "volumes");
     }

@@ -3,6 +3,9 @@ package dev.muster.manager.dashboard.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Availability;
+import dev.muster.api.ClusterVolume;
+import dev.muster.api.ClusterVolumeSpec;
+import dev.muster.api.Driver;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeState;
 import dev.muster.api.Reachability;
@@ -210,7 +213,7 @@ class HeadlineTest {
                 .iterator()
                 .next()
                 .getNodeId();
-        assertThat(VolumeView.of(cluster.state(), "data-2")
+        assertThat(VolumeView.of(PageModel.of(cluster.state(), UsageView.NOTHING, cluster.now()), "data-2")
                         .orElseThrow()
                         .summary()
                         .sentence())
@@ -224,6 +227,9 @@ class HeadlineTest {
         assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow())
                         .button())
                 .isEqualTo("Drain and stop web");
+        assertThat(Drain.of(cluster.state(), cluster.state().node(home).orElseThrow())
+                        .hasVolumes())
+                .isTrue();
         cluster.nodeState(home, NodeState.NODE_DOWN);
         cluster.run(MINUTE);
         assertThat(overview().taskGrid().orElseThrow().columns().getLast().gone())
@@ -253,5 +259,21 @@ class HeadlineTest {
         var once = Specs.service("web");
         once.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
         assertThat(spareWith(once)).isEqualTo(FailureTolerance.Kind.NO_RESTART);
+    }
+
+    @Test
+    void aClusterVolumeWithoutItsDriverIsBlocked() {
+        var spec = ClusterVolumeSpec.newBuilder().setDriver(Driver.newBuilder().setName("san"));
+        cluster.put(ClusterVolume.newBuilder().setId("data").setSpec(spec).build());
+        cluster.run(MINUTE);
+
+        var rows = ClusterVolumeRow.all(cluster.state());
+
+        assertThat(rows)
+                .extracting(ClusterVolumeRow::status)
+                .containsExactly("pending creation: no node runs the controller of driver san");
+        assertThat(ClusterVolumeRow.summary(rows, new Summary(Mark.OK, "", "", ""), true)
+                        .sentence())
+                .isEqualTo("1 cluster volume is blocked.");
     }
 }

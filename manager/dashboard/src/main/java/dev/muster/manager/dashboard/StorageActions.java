@@ -1,0 +1,92 @@
+package dev.muster.manager.dashboard;
+
+import dev.muster.api.BackupVolumeRequest;
+import dev.muster.api.CancelStorageOperationRequest;
+import dev.muster.api.MoveVolumeRequest;
+import dev.muster.api.PromoteVolumeRequest;
+import dev.muster.api.RestoreVolumeRequest;
+import dev.muster.api.StorageCalls;
+import dev.muster.api.StorageOperations;
+import dev.muster.api.StorageResponse;
+import dev.muster.api.Timestamps;
+import dev.muster.http.HttpFailure;
+import dev.muster.manager.dashboard.Outcome.Done;
+import dev.muster.manager.gate.Calls;
+import dev.muster.rpc.Rule;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+
+/** Actions on the data in volumes. Each begins or cancels an operation, which the volume's page lists. One request. */
+record StorageActions(Calls calls) {
+    static void addTo(Actions actions) {
+        actions.of(StorageActions::new, "volume")
+                .add("backup-volume", StorageCalls.backupVolume().rule(), StorageActions::backup)
+                .add("move-volume", StorageCalls.moveVolume().rule(), StorageActions::move)
+                .add("restore-volume", StorageCalls.restoreVolume().rule(), StorageActions::restore)
+                .add("promote-volume", StorageCalls.promoteVolume().rule(), StorageActions::promote)
+                .add(
+                        "cancel-operation",
+                        StorageCalls.cancelStorageOperation().rule().objectIn(Rule.Place.BODY, "id"),
+                        StorageActions::cancel);
+    }
+
+    private Done backup(Form form) {
+        var request = BackupVolumeRequest.newBuilder().setName(form.text("volume"));
+        return begun("backup", calls.call(StorageCalls.backupVolume(), request.build()));
+    }
+
+    private Done move(Form form) {
+        var request = MoveVolumeRequest.newBuilder()
+                .setName(form.text("volume"))
+                .setNode(form.optional("node").orElse(""));
+        return begun("move", calls.call(StorageCalls.moveVolume(), request.build()));
+    }
+
+    /** With the field {@code as} into a new volume; else in place, which needs the typed name. */
+    private Done restore(Form form) {
+        var request = RestoreVolumeRequest.newBuilder()
+                .setName(form.text("volume"))
+                .setNewName(form.optional("as").orElse(""));
+        if (!form.has("as")) {
+            confirm(form);
+        } else if (request.getNewName().isEmpty()) {
+            throw new HttpFailure(400, "Give the new volume a name.");
+        }
+        try {
+            request.setAt(Timestamps.of(Instant.parse(form.text("at"))));
+        } catch (DateTimeParseException _) {
+            throw new HttpFailure(400, "at is not a time such as 2026-01-02T03:00:00Z: " + form.text("at"));
+        }
+        return begun("restore", calls.call(StorageCalls.restoreVolume(), request.build()));
+    }
+
+    private Done promote(Form form) {
+        confirm(form);
+        var request = PromoteVolumeRequest.newBuilder().setName(form.text("volume"));
+        return begun("promotion", calls.call(StorageCalls.promoteVolume(), request.build()));
+    }
+
+    private Done cancel(Form form) {
+        calls.call(
+                StorageCalls.cancelStorageOperation(),
+                CancelStorageOperationRequest.newBuilder()
+                        .setId(form.text("id"))
+                        .build());
+        return new Done("The operation is cancelled.");
+    }
+
+    /** The user types the name, without the node that a record's id may have. */
+    private static void confirm(Form form) {
+        form.requireConfirmation(form.text("volume").replaceFirst("@.*", ""));
+    }
+
+    private static Done begun(String what, StorageResponse response) {
+        var volumes = response.getOperationsList().stream()
+                .flatMap(one -> StorageOperations.names(one).stream())
+                .toList();
+        return new Done("The " + what + " of " + String.join(", ", volumes) + " has begun."
+                + (response.getWarningsCount() == 0
+                        ? ""
+                        : " Warning: " + String.join("; ", response.getWarningsList())));
+    }
+}

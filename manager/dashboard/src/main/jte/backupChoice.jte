@@ -1,0 +1,10 @@
+@import dev.muster.manager.dashboard.view.VolumeCopies
+@param VolumeCopies copies
+<label>
+  Backup
+  <select name="at">
+    @for(var backup : copies.backups())
+      <option value="${backup.at().at().toString()}">${backup.at().clock()} UTC, ${backup.size()}</option>
+    @endfor
+  </select>
+</label>

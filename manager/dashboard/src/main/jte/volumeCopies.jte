@@ -1,0 +1,88 @@
+@import dev.muster.manager.dashboard.view.VolumeCopies
+@param VolumeCopies copies
+@param String name
+@param String suffix
+@param boolean may
+!{var offers = copies.offers();}
+!{var where = copies.id().equals(name) || copies.home().isEmpty() ? "" : "of the data on " + copies.home();}
+<section class="section">
+  @template.heading(title = "Copies", note = where)
+  <div class="stack">
+    @if(copies.standby().isPresent())
+      !{var standby = copies.standby().get();}
+      <p>${standby.node()} has a standby copy from @template.age(age = standby.at()) ago.</p>
+    @endif
+    @if(copies.schedule().isEmpty())
+      <p class="muted">No backups are scheduled. The volume's label <code>muster.backup</code> asks for them.</p>
+    @else
+      <p>Backups are made on the schedule <code>${copies.schedule()}</code>.</p>
+    @endif
+    @if(may && (offers.promote() || offers.backup() || offers.restore() || offers.move()))
+      <div class="actions">
+        @if(offers.promote())
+          <button data-dialog="promote${suffix}">Promote the copy…</button>
+        @endif
+        @if(offers.backup())
+          <button data-dialog="backup${suffix}">Back up now…</button>
+        @endif
+        @if(offers.restore())
+          <button data-dialog="restore${suffix}">Restore…</button>
+          <button data-dialog="restore-as${suffix}">Restore as a new volume…</button>
+        @endif
+        @if(offers.move())
+          <button data-dialog="move${suffix}">Move…</button>
+        @endif
+      </div>
+    @endif
+    @if(!copies.backups().isEmpty())
+      <table class="responsive">
+        <thead>
+          <tr>
+            <th>Backup</th>
+            <th>Made on</th>
+            <th class="num">Size</th>
+          </tr>
+        </thead>
+        <tbody>
+          @for(var backup : copies.backups())
+            <tr>
+              <th scope="row">@template.clock(time = backup.at())</th>
+              <td data-label="Made on">${backup.node()}</td>
+              <td class="num" data-label="Size">${backup.size()}</td>
+            </tr>
+          @endfor
+        </tbody>
+      </table>
+    @endif
+  </div>
+</section>
+@if(!copies.operations().isEmpty())
+  <section class="section">
+    @template.heading(title = "Operations", note = where)
+    <table class="responsive">
+      <thead>
+        <tr>
+          <th>What</th>
+          <th>State</th>
+          <th>Since</th>
+          <th><span class="sr-only">Action</span></th>
+        </tr>
+      </thead>
+      <tbody>
+        @for(var operation : copies.operations())
+          <tr>
+            <th scope="row">${operation.title()}</th>
+            <td class="wide">@template.status(mark = operation.mark(), text = operation.status())</td>
+            <td data-label="Since">@template.age(age = operation.since())</td>
+            <td class="num">@if(may && operation.cancellable())
+              <button class="plain" data-dialog="cancel-${operation.id()}">Cancel…</button>
+            @endif</td>
+          </tr>
+        @endfor
+      </tbody>
+    </table>
+  </section>
+@endif
+@if(may)
+  @template.volumeDialogs(copies = copies, name = name, suffix = suffix)
+@endif

@@ -1,0 +1,218 @@
+package dev.muster.manager.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.api.BackupTarget;
+import dev.muster.api.NodeState;
+import dev.muster.api.Repository;
+import dev.muster.api.StandbyCopy;
+import dev.muster.api.StorageFailure;
+import dev.muster.api.StorageOperation;
+import dev.muster.api.TaskCommand;
+import dev.muster.api.Timestamps;
+import dev.muster.api.Volume;
+import dev.muster.api.VolumeBackup;
+import dev.muster.http.HttpCaller;
+import dev.muster.http.Router;
+import dev.muster.manager.gate.AskedExchange;
+import dev.muster.manager.gate.Gate;
+import dev.muster.manager.gate.Views;
+import dev.muster.manager.simulation.Specs;
+import dev.muster.manager.state.ChangeSetBuilder;
+import dev.muster.manager.storage.Operations;
+import dev.muster.manager.usage.ClusterUsage;
+import dev.muster.manager.usage.LeaderUsage;
+import dev.muster.manager.usage.UsageStore;
+import dev.muster.rpc.UserRole;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Backups, standby copies and operations on the pages, and the actions that begin them. */
+class StoragePagesTest {
+    private final Managers managers = new Managers();
+    private final Instant backedUp = managers.now.minus(Duration.ofMinutes(30)).plusNanos(123);
+    private final Volume.Builder db = Volume.newBuilder()
+            .setId("db")
+            .setName("db")
+            .setHome("elm")
+            .setHomeName("elm")
+            .addBackups(VolumeBackup.newBuilder()
+                    .setAt(Timestamps.of(backedUp))
+                    .setNode("elm")
+                    .setBytes(3L << 20))
+            .setStandby(StandbyCopy.newBuilder().setNodeId("oak").setAt(Timestamps.of(managers.now.minusSeconds(40))));
+
+    @BeforeEach
+    void cluster() {
+        for (String name : List.of("elm", "oak")) {
+            var node = Specs.node(name);
+            node.getStatusBuilder().setState(NodeState.NODE_READY);
+            managers.log.propose(changes().create(node.build()).build());
+        }
+        target(BackupTarget.newBuilder()
+                .setAddress("s3:example.com/b")
+                .setVolumes(Repository.newBuilder().setPassword("swordfish")));
+    }
+
+    private ChangeSetBuilder changes() {
+        return new ChangeSetBuilder(managers.now, "test");
+    }
+
+    private void target(BackupTarget.Builder target) {
+        var cluster = managers.state().cluster().orElseThrow().toBuilder().setBackupTarget(target);
+        managers.log.propose(changes().update(cluster.build()).build());
+    }
+
+    private void record() {
+        managers.log.propose(changes().create(db.build()).build());
+    }
+
+    private String ask(String method, String path, String body) {
+        Dashboard manager = managers.manager();
+        return Managers.ask(manager, method, path, managers.signIn(manager), body)
+                .answer();
+    }
+
+    private String page(String path) {
+        return ask("GET", "/view/" + path, "");
+    }
+
+    private String post(String action, Map<String, String> form) {
+        return ask("POST", "/do/" + action, new JsonMapper().valueToTree(form).toString());
+    }
+
+    private StorageOperation operation() {
+        return Operations.active(managers.state()).getFirst();
+    }
+
+    private StorageFailure failure(String message) {
+        return StorageFailure.newBuilder()
+                .setAt(Timestamps.of(managers.now))
+                .setNode("elm")
+                .setMessage(message)
+                .build();
+    }
+
+    @Test
+    void theRecordedHomeWinsOverWhatNodesReport() {
+        var oak = managers.state().node("oak").orElseThrow().toBuilder();
+        oak.getDescriptionBuilder().setTellsVolumes(true).addVolumes("db");
+        managers.log.propose(changes().update(oak.build()).build());
+        record();
+
+        assertThat(page("volumes")).contains("/nodes/elm", "29 min", "40 s").doesNotContain("/nodes/oak");
+        assertThat(page("volumes/db"))
+                .contains("db is on elm.", "3 MB", "not in use", "/do/move-volume", "/do/backup-volume")
+                .doesNotContain("/do/promote-volume");
+    }
+
+    @Test
+    void theCopyOfALostVolumeIsPromotedByItsTypedName() {
+        db.setHome("gone").setHomeName("ash");
+        record();
+
+        assertThat(page("volumes")).contains("ash", "removed").doesNotContain("/nodes/gone");
+        assertThat(page("volumes/db")).contains("lose what was written after").doesNotContain("/do/move-volume");
+        assertThat(post("promote-volume", Map.of("volume", "db", "name", "bd"))).contains("is not db");
+        assertThat(post("promote-volume", Map.of("volume", "db", "name", "db"))).contains("promotion of db has begun");
+        assertThat(operation().getTo()).isEqualTo("oak");
+    }
+
+    @Test
+    void aRestoreTakesTheChosenBackupAndReplacesDataOnlyByTheTypedName() {
+        record();
+        String at = backedUp.toString();
+        assertThat(page("volumes/db")).contains("<option value=\"" + at);
+
+        assertThat(post("restore-volume", Map.of("volume", "db", "at", at, "name", "")))
+                .contains("is not db");
+        assertThat(post("restore-volume", Map.of("volume", "db", "at", at, "as", " ")))
+                .contains("Give the new volume");
+        assertThat(post("restore-volume", Map.of("volume", "db", "at", "noon", "name", "db")))
+                .contains("not a time");
+        assertThat(managers.state().operations()).isEmpty();
+
+        assertThat(post("restore-volume", Map.of("volume", "db", "at", at, "as", "old")))
+                .contains("restore of old");
+        assertThat(operation().getNotAfter()).isEqualTo(Timestamps.of(backedUp));
+        assertThat(post("restore-volume", Map.of("volume", "db", "at", at, "name", "db")))
+                .contains("restore of db");
+    }
+
+    @Test
+    void aMoveIsListedAuditedAndCancelled() {
+        record();
+        assertThat(post("move-volume", Map.of("volume", "db", "node", ""))).contains("move of db has begun");
+        String id = operation().getId();
+        assertThat(page("volumes/db")).contains("Cancel the move of db to oak?");
+        assertThat(page("audit")).contains("MoveVolume", "volume db, operation move of db to oak");
+
+        post("cancel-operation", Map.of("id", id));
+        assertThat(page("volumes/db")).contains("failed: cancelled").doesNotContain("/do/cancel-operation");
+        assertThat(post("backup-volume", Map.of("volume", "db"))).contains("backup of db has begun");
+    }
+
+    @Test
+    void noPageSaysThatAllIsWellWhileABackupIsOverdue() {
+        db.setBackupDueAt(Timestamps.of(managers.now));
+        record();
+        assertThat(page("")).doesNotContain("Problems");
+
+        managers.now = managers.now.plus(Duration.ofHours(2));
+        for (String path : List.of("", "health", "volumes", "volumes/db")) {
+            assertThat(page(path)).as(path).contains("db has an overdue backup.");
+        }
+        assertThat(page("")).contains("<h1>db has an overdue backup.</h1>");
+    }
+
+    @Test
+    void failuresAreProblemsWithTheirReasons() {
+        db.setBackupFailure(failure("wrong password")).setStandbyFailure(failure("no rsync"));
+        record();
+        target(BackupTarget.newBuilder().setPruneFailure(failure("locked")).setStateFailure(failure("away")));
+
+        for (String path : List.of("", "health")) {
+            assertThat(page(path))
+                    .as(path)
+                    .contains("have 4 problems", "elm: wrong password", "elm: no rsync", "elm: locked", "elm: away");
+        }
+    }
+
+    @Test
+    void pagesShowTheTargetButNeitherItsPasswordNorCommands() {
+        record();
+        var backup = Operations.of(StorageOperation.Type.BACKUP, List.of(db.build()), new Random(1), managers.now)
+                .setFrom("elm")
+                .addBefore(TaskCommand.newBuilder().setCommand("dump -p swordfish"));
+        managers.log.propose(changes().create(backup.build()).build());
+
+        assertThat(page("health")).contains("s3:example.com/b").doesNotContain("swordfish");
+        assertThat(page("volumes/db")).contains("backup of db on elm").doesNotContain("swordfish");
+    }
+
+    @Test
+    void aViewerSeesTheBackupsAndIsOfferedNoAction() throws IOException {
+        record();
+        var usage = new ClusterUsage(new UsageStore(() -> 0), LeaderUsage.NOBODY, () -> managers.now, () -> 0);
+        var context = new DashboardContext(
+                new Views(managers::state, usage),
+                Map::of,
+                () -> managers.control,
+                "elm",
+                () -> managers.contact,
+                () -> managers.now);
+        var exchange = new AskedExchange("GET", "/view/volumes/db", Map.of(), "");
+        new Pages(new PageCache(context), context)
+                .addTo(new Router(new Gate(_ -> new HttpCaller("bob", UserRole.VIEWER, "192.0.2.1"))))
+                .handle(exchange);
+
+        assertThat(exchange.answer()).contains("3 MB").doesNotContain("/do/", "Restore…");
+    }
+}
