@@ -45,6 +45,8 @@
 #       nodes and with 100 additional simulated ones
 #   bench.sh bridge [--against SOCKET[=IMAGE]] [--rounds N] [--dir DIR]
 #       the start of a container in a bridge network and the throughput there, in turns with another engine
+#   bench.sh volumes [--rounds N]
+#       the pause of a move and of a backup, and their speed in turns with plain rsync and restic. Needs 12 GB in /tmp
 #   bench.sh zero-loss [--dir DIR]
 #       100,000 requests to a service without a health check, while it is updated, scaled and drained and the leader dies; then new
 #       connections while a host loses its power
@@ -160,7 +162,7 @@ net | soak) shape=(--managers 1 --workers 2) ;;
 metrics | bridge) shape=(--managers 1 --workers 0) ;;
 zero-loss) shape=(--managers 3 --workers 1) ;;
 raft) shape=(--managers 3 --workers 0 --no-images) ;;
-exec | logs) shape=(--managers 1 --workers 1) ;;
+exec | logs | volumes) shape=(--managers 1 --workers 1) ;;
 api)
     shape=(--managers 1 --workers 0 --no-images)
     tasks=${tasks:-20000}
@@ -187,7 +189,7 @@ large-api)
     bench_large_api "${nodes:-5000}" "${tasks:-1000000}"
     exit
     ;;
-*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, zero-loss, soak" ;;
+*) die "no benchmark is called '$name'; there are: start, pull, raft, scale, fleet, api, large-api, exec, logs, metrics, dashboard, net, bridge, volumes, zero-loss, soak" ;;
 esac
 need_root
 prepare

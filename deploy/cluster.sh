@@ -12,6 +12,7 @@
 #   cluster.sh stop I          send SIGTERM to musterd and wait until it exits; containers keep running
 #   cluster.sh kill I          send SIGKILL to musterd only; containers keep running
 #   cluster.sh poweroff I      power off the whole host: daemon, containerd, shims, containers, link
+#   cluster.sh disk I TYPE [SIZE]   give host I a disk for its volumes: ext4, xfs or btrfs; poweroff loses unsynced writes
 #   cluster.sh pause I         freeze the whole host, and block its link   (resume I undoes that)
 #   cluster.sh partition I [J...]   cut host I from hosts J (or 'outside'); without J from every other node
 #   cluster.sh mute I [J...]   the same in one direction: nothing from host I reaches hosts J
@@ -31,7 +32,7 @@ set -euo pipefail
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
 deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 lib=$deploy/lib
-for part in say jdk cgroups hosts underlay outside swarm empty; do
+for part in say jdk cgroups hosts disks underlay outside swarm empty; do
     # shellcheck source=/dev/null
     . "$lib/$part.sh"
 done
@@ -96,6 +97,7 @@ power_on() {
     host_files "node-$1"
     mkdir -p "$dir/node-$1"
     host_boot "node-$1" ${empty:+"$(host_cgroup "node-$1")"}
+    disk_mount "$1"
     underlay_plug "$1"
     if [ -n "$empty" ]; then systemd_await "$1"; fi
 }
@@ -104,7 +106,9 @@ power_off() {
     if ! host_is_up "node-$1"; then return; fi
     # Unplug the link first, or the kernel would still close every connection cleanly.
     underlay_unplug "$1"
+    disk_keep "$1"
     host_poweroff "node-$1"
+    disk_rewind "$1"
 }
 
 record_cluster() {
@@ -184,7 +188,7 @@ down() {
 cgroup_thaw_all() {
     local group
     for group in /sys/fs/cgroup/freezer/muster-"$tag"-* /sys/fs/cgroup/muster-"$tag"-*; do
-        if [ -d "$group" ]; then cgroup_freeze "${group##*/}" no; fi
+        if [ -d "$group" ]; then cgroup_thaw_tree "${group##*/}"; fi
     done
 }
 
@@ -318,12 +322,13 @@ check_dir
 case $command in
 up) up ;;
 down) down ;;
-start | stop | kill | poweroff | pause | resume | partition | mute | deafen)
+start | stop | kill | poweroff | disk | pause | resume | partition | mute | deafen)
     load_cluster
     need_node "${arguments[0]:-}"
     case $command in
     kill) kill_daemon "${arguments[0]}" ;;
     poweroff) power_off "${arguments[0]}" ;;
+    disk) disk_add "${arguments[0]}" "${arguments[1]:-}" "${arguments[2]:-}" ;;
     partition) cut_host underlay_cut "${arguments[@]}" ;;
     mute | deafen) cut_host "underlay_$command" "${arguments[@]}" ;;
     *) "$command" "${arguments[@]}" ;;

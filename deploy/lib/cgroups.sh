@@ -50,6 +50,16 @@ cgroup_freeze() {
     if [ -z "$done_in" ] && [ "$2" = yes ]; then die "no cgroup hierarchy here can freeze $1"; fi
 }
 
+# cgroup_thaw_tree NAME: also its paused containers, which under cgroup v1 die only once they are thawed.
+cgroup_thaw_tree() {
+    local state
+    cgroup_freeze "$1" no
+    while read -r state; do
+        # A group may be removed meanwhile.
+        { printf THAWED >"$state"; } 2>/dev/null || true
+    done < <(find "/sys/fs/cgroup/freezer/$1" -name freezer.state 2>/dev/null)
+}
+
 cgroup_try_remove() {
     local root group left=0
     for root in $(cgroup_roots); do

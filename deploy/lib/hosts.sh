@@ -87,7 +87,7 @@ host_poweroff() {
     pid=$(host_pid "$1") || return 0
     kill -9 "$pid" 2>/dev/null || true
     # A frozen process dies only once it is thawed.
-    cgroup_freeze "$(host_cgroup "$1")" no
+    cgroup_thaw_tree "$(host_cgroup "$1")"
     wait_until 20 host_is_off "$1" || die "$1 does not die: process $pid"
     rm -f "$dir/hosts/$1/init.pid"
 }

@@ -177,3 +177,45 @@ groups:
             Nodes normally renew their certificates much earlier. The log of musterd says why the renewal fails. A root
             certificate is replaced with "muster swarm ca --rotate".
           dashboard: '{{ $externalLabels.muster_dashboard }}/health'
+      - alert: MusterBackupOverdue
+        for: 5m
+        expr: 'muster_volume_backup_overdue > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: 'The backup of volume {{ $labels.volume }} is overdue'
+          description: >-
+            A scheduled backup is more than an hour late. "muster volume status" says why.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/volumes'
+      - alert: MusterStandbyStale
+        for: 5m
+        expr: 'muster_volume_standby_late > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: 'The standby copy of volume {{ $labels.volume }} is stale'
+          description: >-
+            A promotion would lose more than planned. "muster volume status" says how old the copy is, and why.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/volumes'
+      # The state is saved every six hours: after 13, two saves are missing.
+      - alert: MusterStateNotSaved
+        for: 30m
+        expr: >-
+          max(muster_state_save_failed) > 0 or max(muster_state_send_failed) > 0
+          or time() - min(muster_state_saved_timestamp_seconds) > 13 * 3600
+          or time() - min(muster_state_sent_timestamp_seconds) > 13 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: 'The state of the cluster is not being saved'
+          description: >-
+            A manager cannot save it, or it does not reach the backup target. The page Health of the dashboard and
+            "muster backup target" say why.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/health'
+      # Pruning is tried again after an hour.
+      - alert: MusterPruningFails
+        for: 2h
+        expr: 'muster_backup_prune_failed > 0'
+        labels: {severity: warning}
+        annotations:
+          summary: 'Old backups cannot be pruned'
+          description: >-
+            The backup target keeps growing, or its data is damaged. "muster backup target" says why.
+          dashboard: '{{ $externalLabels.muster_dashboard }}/health'

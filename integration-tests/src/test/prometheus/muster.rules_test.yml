@@ -243,3 +243,71 @@ tests:
                 Nothing can be changed, and failed tasks are not replaced. Containers keep running. Bring
                 managers back until a majority is running; if they are lost permanently, see the page "Operating" of the manual.
               dashboard: https://manager:9377/health
+  # Backups and copies: in order for an hour, and then not.
+  - interval: 1m
+    external_labels: {muster_dashboard: 'https://manager:9377'}
+    input_series:
+      - {series: 'muster_volume_backup_overdue{volume="db"}', values: '0x60 1x180'}
+      - {series: 'muster_volume_standby_late{volume="db"}', values: '0x60 1x180'}
+      - {series: 'muster_state_send_failed', values: '0x60 1x180'}
+      - {series: 'muster_backup_prune_failed', values: '0x60 1x180'}
+    alert_rule_test:
+      - {eval_time: 60m, alertname: MusterBackupOverdue, exp_alerts: []}
+      - {eval_time: 60m, alertname: MusterStandbyStale, exp_alerts: []}
+      - {eval_time: 60m, alertname: MusterStateNotSaved, exp_alerts: []}
+      - {eval_time: 60m, alertname: MusterPruningFails, exp_alerts: []}
+      - eval_time: 200m
+        alertname: MusterBackupOverdue
+        exp_alerts:
+          - exp_labels: {volume: db, severity: warning}
+            exp_annotations:
+              summary: 'The backup of volume db is overdue'
+              description: >-
+                A scheduled backup is more than an hour late. "muster volume status" says why.
+              dashboard: https://manager:9377/volumes
+      - eval_time: 200m
+        alertname: MusterStandbyStale
+        exp_alerts:
+          - exp_labels: {volume: db, severity: warning}
+            exp_annotations:
+              summary: 'The standby copy of volume db is stale'
+              description: >-
+                A promotion would lose more than planned. "muster volume status" says how old the copy is, and why.
+              dashboard: https://manager:9377/volumes
+      - eval_time: 200m
+        alertname: MusterStateNotSaved
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 'The state of the cluster is not being saved'
+              description: >-
+                A manager cannot save it, or it does not reach the backup target. The page Health of the dashboard and
+                "muster backup target" say why.
+              dashboard: https://manager:9377/health
+      - eval_time: 200m
+        alertname: MusterPruningFails
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 'Old backups cannot be pruned'
+              description: >-
+                The backup target keeps growing, or its data is damaged. "muster backup target" says why.
+              dashboard: https://manager:9377/health
+  # Saving has stopped without a failure.
+  - interval: 1m
+    external_labels: {muster_dashboard: 'https://manager:9377'}
+    input_series:
+      - {series: 'muster_state_saved_timestamp_seconds{node="elm"}', values: '0x840'}
+      - {series: 'muster_state_save_failed{node="elm"}', values: '0x840'}
+    alert_rule_test:
+      - {eval_time: 12h, alertname: MusterStateNotSaved, exp_alerts: []}
+      - eval_time: 14h
+        alertname: MusterStateNotSaved
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 'The state of the cluster is not being saved'
+              description: >-
+                A manager cannot save it, or it does not reach the backup target. The page Health of the dashboard and
+                "muster backup target" say why.
+              dashboard: https://manager:9377/health

@@ -51,6 +51,8 @@ make_cluster() {
     find "$PGDATA/.new" -mindepth 1 -maxdepth 1 ! -name PG_VERSION -exec mv {} "$PGDATA/" \;
     mv "$PGDATA/.new/PG_VERSION" "$PGDATA/"
     rmdir "$PGDATA/.new"
+    # Or a power loss could undo the moves, and the next start would begin anew.
+    sync "$PGDATA/pg_hba.conf" "$PGDATA"
     echo "PostgreSQL init process complete; ready for start up."
 }
 

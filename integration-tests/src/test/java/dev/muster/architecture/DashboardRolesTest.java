@@ -15,41 +15,42 @@ import org.junit.jupiter.api.Test;
 class DashboardRolesTest {
     /** A line has a role and routes. A page is its address, an action its name, and another route METHOD:PATTERN. */
     private static final String LEAST_ROLES = """
-            viewer / /{page...} /health
-            viewer /logs GET:/lines POST:/lines
-            viewer POST:/logout
+        viewer / /{page...} /health
+        viewer /logs GET:/lines POST:/lines
+        viewer POST:/logout
 
-            viewer /services /create /services/{name...}/change
-            responder scale restart restart-services rollback pause resume stop start stop-services start-services
-            deployer image plan-change change
-            operator plan-service create-service reveal remove-service remove-services
+        viewer /services /create /services/{name...}/change
+        responder scale restart restart-services rollback pause resume stop start stop-services start-services
+        deployer image plan-change change
+        operator plan-service create-service reveal remove-service remove-services
 
-            operator POST:/terminal/{task} GET:/terminal/{task}
+        operator POST:/terminal/{task} GET:/terminal/{task}
 
-            viewer /tasks GET:/task/{task}/health
-            responder replace-task
-            operator GET:/task/{task}/file GET:/task/{task}/download
+        viewer /tasks GET:/task/{task}/health
+        responder replace-task
+        operator GET:/task/{task}/file GET:/task/{task}/download
 
-            viewer /stacks /deploy /stacks/{name...}/deploy
-            operator preview deploy remove-stack
+        viewer /stacks /deploy /stacks/{name...}/deploy
+        operator preview deploy remove-stack
 
-            viewer /registries
-            operator set-registry-login remove-registry-login
+        viewer /registries
+        operator set-registry-login remove-registry-login
 
-            viewer /nodes /volumes GET:/contents/{node}
-            operator volume-size remove-volume check-volume plan-prune prune-node
-            admin availability node-label node-unlabel node-role remove-node
+        viewer /nodes /volumes GET:/contents/{node}
+        operator volume-size remove-volume check-volume plan-prune prune-node
+        operator backup-volume restore-volume move-volume promote-volume cancel-operation
+        admin availability node-label node-unlabel node-role remove-node
 
-            viewer /networks /secrets /configs
-            operator create-network remove-network
-            operator create-secret replace-secret remove-secret create-config replace-config remove-config
+        viewer /networks /secrets /configs
+        operator create-network remove-network
+        operator create-secret replace-secret remove-secret create-config replace-config remove-config
 
-            admin join-commands rotate-token rotate-root settings
+        admin join-commands rotate-token rotate-root settings
 
-            admin /users /audit add-user invite user-role sign-out remove-user
-            admin end-session revoke-client
-            viewer /account own-password end-own-session
-            """;
+        admin /users /audit add-user invite user-role sign-out remove-user
+        admin end-session revoke-client
+        viewer /account own-password end-own-session
+        """;
 
     private static String name(Route route) {
         return route.name()

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.muster.api.ControlCalls;
+import dev.muster.api.StorageCalls;
 import dev.muster.http.Exchange;
 import dev.muster.http.HttpCaller;
 import dev.muster.http.HttpFailure;
@@ -81,7 +82,8 @@ class EveryRouteTest {
     @Test
     @SuppressWarnings("unchecked") // No request is read.
     void eachControlCallHasARouteAndChecksItsRoleItself() throws ReflectiveOperationException {
-        List<Route> declared = DeclaredRoutes.declaredBy(ControlCalls.class);
+        List<Route> declared = new ArrayList<>(DeclaredRoutes.declaredBy(ControlCalls.class));
+        declared.addAll(DeclaredRoutes.declaredBy(StorageCalls.class));
         assertThat(DeclaredRoutes.ofApi()).containsAll(declared);
         for (Route route : declared) {
             for (UserRole role : List.of(UserRole.values())

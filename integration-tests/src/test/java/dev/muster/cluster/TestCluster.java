@@ -207,6 +207,11 @@ public final class TestCluster implements AutoCloseable {
         script(COMMAND, verb, "" + host).ok();
     }
 
+    /** A command of {@code cluster.sh} with more arguments, such as {@code disk} or {@code partition}. */
+    public void host(String verb, int host, String argument) {
+        script(COMMAND, verb, "" + host, argument).ok();
+    }
+
     /** Ends all that {@code partition} and the like have cut. */
     public void heal() {
         script(COMMAND, "heal").ok();

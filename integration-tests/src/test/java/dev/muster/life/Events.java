@@ -38,8 +38,13 @@ final class Events {
         DAEMON_RESTARTS,
         DAEMON_IS_KILLED,
         LEADER_CHANGES,
-        POWER_CUT
+        POWER_CUT,
+        VOLUME_MOVES,
+        VOLUME_IS_RESTORED
     }
+
+    /** They begin with all hosts up and settled, so they end a round, and meet what the other events have left. */
+    private static final Set<Kind> OF_VOLUMES = EnumSet.of(Kind.VOLUME_MOVES, Kind.VOLUME_IS_RESTORED);
 
     private final Life life;
     private final Model model;
@@ -76,8 +81,9 @@ final class Events {
     void next(int number) {
         random = seeds.split();
         if (round.isEmpty()) {
-            round.addAll(List.of(Kind.values()));
+            round.addAll(EnumSet.complementOf(EnumSet.copyOf(OF_VOLUMES)));
             Collections.shuffle(round, new Random(seeds.nextLong()));
+            round.addAll(0, OF_VOLUMES);
         }
         Kind kind = round.removeLast();
         boolean overlaps = random.nextInt(OVERLAP_ONE_IN) == 0;
@@ -118,6 +124,8 @@ final class Events {
             case LEADER_CHANGES ->
                 restartDaemon(pick(List.of("stop", "kill")), life.reported().leader());
             case POWER_CUT -> cutPower();
+            case VOLUME_MOVES -> new Volumes(life).move(cache(), random);
+            case VOLUME_IS_RESTORED -> new Volumes(life).restore(cache());
         }
     }
 
@@ -324,6 +332,15 @@ final class Events {
                 "stack deploy -q",
                 "-c - shop <<'END'\n" + Service.stackFile(model.version(Service.SHOP_APP)) + "END",
                 Service.OF_STACK);
+    }
+
+    /** The container whose volume an event is about. */
+    private Container cache() {
+        if (!settled || !model.allHostsActive()) {
+            restoreHosts();
+        }
+        touched.add(Service.SHOP_CACHE);
+        return life.census().of(Service.SHOP_CACHE).getFirst();
     }
 
     // Hosts

@@ -10,6 +10,7 @@ import dev.muster.manager.ManagerContext;
 import dev.muster.manager.ManagerKeys;
 import dev.muster.manager.assembly.ManagerFactory;
 import dev.muster.manager.assembly.ManagerNode;
+import dev.muster.manager.control.backup.Repositories;
 import dev.muster.manager.control.service.ImageResolver;
 import dev.muster.manager.recovery.ManagerBackup;
 import dev.muster.manager.recovery.ManagerRecovery;
@@ -130,12 +131,14 @@ class ReleasedDataTest {
         var context = new ManagerContext(
                 loops,
                 NO_REGISTRY,
+                Repositories.NONE,
                 cause -> {
                     throw new AssertionError("the manager cannot go on", cause);
                 },
                 _ -> {},
                 SOURCES,
-                new SimpleMeterRegistry());
+                new SimpleMeterRegistry(),
+                List.of());
         var keys = ManagerKeys.open(config.directory(), Optional.empty(), SECURE);
         try (var manager = new ManagerFactory(config, new TlsContexts(identity, THEN), context).resume(keys)) {
             manager.awaitLeading();

@@ -1,0 +1,141 @@
+package dev.muster.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.muster.cluster.Eventually;
+import dev.muster.cluster.OnCluster;
+import dev.muster.cluster.TestCluster;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** Two databases under writes are moved, backed up, restored and promoted, and outlive all their hosts. */
+@OnCluster(managers = 1, workers = 2)
+class StorageIT {
+    private static final String BACKUPS = "muster.backup: '0 0 29 2 *'";
+
+    private final TestCluster cluster;
+    private final Shop shop;
+    private String passwords = "";
+
+    StorageIT(TestCluster cluster) throws IOException {
+        this.cluster = cluster;
+        this.shop = new Shop(cluster, "xfs", "ext4");
+    }
+
+    @AfterAll
+    void stopTarget() {
+        shop.close();
+    }
+
+    private String password(String kind) {
+        return passwords.replaceFirst("(?s).*" + kind + " password: +(\\S+).*", "$1");
+    }
+
+    @Test
+    @Order(1)
+    void aMoveLosesNoWriteAndTakesAlongWhatIsUsedTogether() {
+        shop.deployOnSecond(BACKUPS, "1s");
+        assertThat(shop.type("muster volume move shop_db node-3").ok())
+                .contains("move of shop_db, shop_lite to node-3: done");
+        shop.requireAllWrites(3);
+        shop.awaitOnlyCopy(3);
+    }
+
+    @Test
+    @Order(2)
+    void aBackupUnderWritesCanBeRestoredAlsoByPlainRestic() {
+        assertThat(shop.type("muster volume backup shop_db").err()).contains("no backup target");
+        passwords = shop.type("muster backup target " + shop.target()).ok();
+        var before = shop.acknowledged();
+        shop.type("muster volume backup shop_db").ok();
+        shop.awaitWrites();
+        var later = shop.acknowledged("db").getLast();
+
+        assertThat(shop.type("muster backup ls shop_lite").lines())
+                .last()
+                .asString()
+                .contains("node-3")
+                .endsWith("ok");
+        assertThat(cluster.outside(
+                                "sh",
+                                "-c",
+                                "RESTIC_PASSWORD=" + password("Volumes") + " restic --no-cache -r " + shop.target()
+                                        + "/volumes dump --host shop_db latest /_data/PG_VERSION")
+                        .ok())
+                .isEqualTo("15");
+        assertThat(shop.type("muster volume restore --at 2020-01-01T00:00:00Z shop_db")
+                        .err())
+                .contains("has failed");
+        shop.type("muster volume restore --as copy --node node-2 shop_lite").ok();
+        assertThat(shop.liteRows(2, "copy")).containsAll(before.get("lite"));
+
+        shop.type("muster volume restore shop_db").ok();
+        assertThat(shop.requireWrites(3, before).get("db")).doesNotContain(later);
+        shop.forgetWrites();
+    }
+
+    @Test
+    @Order(3)
+    void aDrainTakesTheVolumesAlongOnlyIfAsked() {
+        shop.type("docker node update --availability pause node-1").ok();
+        assertThat(shop.type("muster node update --availability drain node-3").err())
+                .contains("--move-volumes node-3");
+        shop.type("muster node update --availability drain --move-volumes node-3")
+                .ok();
+        shop.requireAllWrites(2);
+        shop.awaitOnlyCopy(2);
+        shop.type("docker node update --availability active node-3").ok();
+    }
+
+    @Test
+    @Order(4)
+    void aStandbyCopyTakesOverAndTheHostThatReturnsGivesUpItsData() {
+        var before = shop.acknowledged();
+        shop.deploy(BACKUPS + ", muster.standby: 10s", "1s");
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("sleep 2; muster volume status --format '{{.Standby}}'")
+                                .lines())
+                        .filteredOn(line -> line.startsWith("node-3"))
+                        .hasSize(2));
+        shop.awaitHome(2);
+        cluster.host("poweroff", 2);
+        Eventually.within(
+                Shop.SOON,
+                () -> assertThat(shop.type("docker service ps --no-trunc shop_db")
+                                .ok())
+                        .contains(
+                                "is on node-2, which is down; node-3 has a copy from",
+                                "muster volume promote shop_db"));
+
+        shop.type("muster volume promote shop_db").ok();
+        shop.requireWrites(3, before);
+        shop.forgetWrites();
+        cluster.host("start", 2);
+        shop.awaitOnlyCopy(3);
+        shop.requireAllWrites(3);
+    }
+
+    @Test
+    @Order(5)
+    void twoCommandsBringEverythingBackAfterAllHostsAreLost() {
+        var before = shop.acknowledged();
+        shop.type("docker node update --availability active node-1 && muster volume backup shop_db && muster"
+                        + " swarm backup --to-target")
+                .ok();
+        cluster.requireCleanLogs();
+        List.of(3, 2, 1).forEach(host -> cluster.host("poweroff", host));
+        cluster.outside("rm", "-rf", cluster.dir() + "/node-1").ok();
+        cluster.host("start", 1);
+
+        shop.type("echo " + password("State") + " | muster swarm restore --advertise-addr " + cluster.address(1)
+                        + " --from " + shop.target())
+                .ok();
+
+        shop.type("muster volume restore --missing").ok();
+        shop.requireWrites(1, before);
+    }
+}
