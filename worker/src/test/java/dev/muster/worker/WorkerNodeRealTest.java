@@ -13,6 +13,7 @@ import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.Generation;
@@ -33,7 +34,6 @@ import dev.muster.worker.runtime.ExecPlan;
 import dev.muster.worker.runtime.ExecResult;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskLab;
-import dev.muster.worker.task.TaskNames;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +113,7 @@ class WorkerNodeRealTest {
         try {
             var result = runtime()
                     .exec(
-                            TaskNames.containerId(TaskLab.id(task)),
+                            ContainerIds.of(TaskLab.id(task)),
                             ExecPlan.of(List.of("sh", "-c", script), Duration.ofSeconds(20)));
             return result instanceof ExecResult.Ended(var code, var output) && code == 0
                     ? output.strip()

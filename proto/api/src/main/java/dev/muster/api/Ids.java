@@ -1,6 +1,10 @@
 package dev.muster.api;
 
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
 /** Object ids: 128 random bits as 25 lower-case base-36 characters, zero-padded. Pure. */
@@ -54,6 +58,16 @@ public final class Ids {
             hash = (hash ^ id.charAt(i)) * 0x100000001b3L;
         }
         return hash;
+    }
+
+    /** The SHA-256 of a text as 64 hexadecimal digits, for ids that follow from other values. */
+    public static String hash(String text) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private static String pad(String digits) {

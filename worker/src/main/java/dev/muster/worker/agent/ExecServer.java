@@ -1,5 +1,6 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ExecEnd;
 import dev.muster.api.ExecInput;
@@ -14,7 +15,6 @@ import dev.muster.worker.runtime.ExecCommand;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.ContainerEvents;
-import dev.muster.worker.task.TaskNames;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -64,7 +64,7 @@ final class ExecServer {
             return failure(1, "this node runs " + MAX + " commands in containers already: end one of them");
         }
         try {
-            var id = TaskNames.containerId(order.getTask());
+            var id = ContainerIds.of(order.getTask());
             var task = tasks.apply(id);
             var publisher = task.map(found -> new ContainerEvents(events, found));
             Map<String, String> attributes = new HashMap<>();

@@ -1,5 +1,6 @@
 package dev.muster.worker.agent;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.LogContext;
 import dev.muster.api.LogMessage;
 import dev.muster.api.LogOptions;
@@ -17,7 +18,6 @@ import dev.muster.worker.log.LogReader;
 import dev.muster.worker.log.LogSink;
 import dev.muster.worker.log.WholeLines;
 import dev.muster.worker.task.AssignedTask;
-import dev.muster.worker.task.TaskNames;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.lang.System.Logger;
@@ -158,7 +158,7 @@ final class LogSubscription implements AutoCloseable {
                 var sink = sink(context);
                 var whole = new WholeLines(sink);
                 reader.read(
-                        TaskNames.containerId(task.id()),
+                        ContainerIds.of(task.id()),
                         TaskLogQuery.of(options, task.id()),
                         options.getInOrder() ? whole : sink);
                 whole.flush();

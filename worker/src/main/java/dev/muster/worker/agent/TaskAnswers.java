@@ -1,6 +1,7 @@
 package dev.muster.worker.agent;
 
 import com.google.protobuf.Empty;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.TaskFile;
 import dev.muster.api.TaskFileRequest;
 import dev.muster.api.TaskHealth;
@@ -15,7 +16,6 @@ import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.TaskControllers;
-import dev.muster.worker.task.TaskNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -74,7 +74,7 @@ final class TaskAnswers {
 
     private int pid(String taskId) {
         try {
-            return runtime.find(TaskNames.containerId(taskId))
+            return runtime.find(ContainerIds.of(taskId))
                     .filter(found -> found.phase() == ContainerSummary.Phase.RUNNING
                             || found.phase() == ContainerSummary.Phase.PAUSED)
                     .orElseThrow(() -> new RpcFailure(

@@ -1,5 +1,6 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.RestartPolicy;
@@ -159,7 +160,7 @@ public final class Containers {
         Map<String, ContainerSummary> present = new HashMap<>();
         node.runtime().list().forEach(summary -> present.put(summary.id(), summary));
         return tasks().stream()
-                .map(task -> container(task, Optional.ofNullable(present.get(TaskNames.containerId(task.id())))))
+                .map(task -> container(task, Optional.ofNullable(present.get(ContainerIds.of(task.id())))))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(TaskContainer::createdAt)
                         .reversed()
@@ -255,7 +256,7 @@ public final class Containers {
     }
 
     private Optional<TaskContainer> container(AssignedTask task) {
-        return container(task, node.runtime().find(TaskNames.containerId(task.id())));
+        return container(task, node.runtime().find(ContainerIds.of(task.id())));
     }
 
     private Optional<TaskContainer> best(String name) {
@@ -272,7 +273,7 @@ public final class Containers {
     private Optional<AssignedTask> withPrefix(String prefix) {
         var found = tasks().stream()
                 .filter(task -> !prefix.isEmpty()
-                        && (TaskNames.containerId(task.id()).startsWith(prefix)
+                        && (ContainerIds.of(task.id()).startsWith(prefix)
                                 || task.id().equals(prefix)
                                 || (standalone(task.id()).isEmpty() && task.id().startsWith(prefix))))
                 .filter(this::hasContainer)

@@ -1,6 +1,7 @@
 package dev.muster.worker.container;
 
 import dev.muster.api.ContainerAttachment;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkAttachment;
@@ -11,7 +12,6 @@ import dev.muster.api.check.AttachmentCheck;
 import dev.muster.api.container.SharedNamespaces;
 import dev.muster.net.plan.BridgeAddresses;
 import dev.muster.net.plan.BridgeNetwork;
-import dev.muster.worker.task.TaskNames;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -127,7 +127,7 @@ record StandaloneNetworks(StandaloneParts parts, StandaloneContainer now) {
     private ContainerAttachment request(NetworkAttachment place, NetworkAttachmentConfig config) {
         var names = new LinkedHashSet<>(List.of(
                 now.getSpec().getName(),
-                TaskNames.shortId(TaskNames.containerId(now.getKey())),
+                ContainerIds.shortId(ContainerIds.of(now.getKey())),
                 now.getContainer().getHostname()));
         names.addAll(place.getAliasesList());
         return ContainerAttachment.newBuilder()

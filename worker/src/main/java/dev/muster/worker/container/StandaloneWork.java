@@ -1,5 +1,6 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Mount;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.api.PredefinedNetwork;
@@ -37,7 +38,7 @@ record StandaloneWork(StandaloneParts parts, StandaloneContainer now) {
     private static final String IDLE = "/dev/.idle";
 
     String id() {
-        return TaskNames.containerId(now.getKey());
+        return ContainerIds.of(now.getKey());
     }
 
     /** The container in the form of a task, which the rest of the worker understands. */

@@ -1,8 +1,8 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.CreateContainerResponse;
 import dev.muster.api.GeneratedNames;
-import dev.muster.api.Ids;
 import dev.muster.api.PortConfig;
 import dev.muster.api.PortProtocol;
 import dev.muster.api.PredefinedNetwork;
@@ -97,7 +97,7 @@ public final class Standalones implements AutoCloseable {
                 .forEach(link -> {
                     var _ = others.apply(ContainerLink.parse(link).container());
                 });
-        var key = TaskNames.STANDALONE + Ids.create(random);
+        var key = ContainerIds.newTaskId(TaskNames.STANDALONE, random);
         var container = ShortForms.expand(spec, name -> others.apply(name).mounts()).toBuilder();
         container.setHostname(hostname(spec, key, others));
         ContainerRules.problem(container.build())
@@ -165,7 +165,7 @@ public final class Standalones implements AutoCloseable {
                 ? ofHost
                 : SharedNamespaces.networkOwner(spec)
                         .map(owner -> others.apply(owner).spec().getHostname())
-                        .orElse(TaskNames.shortId(TaskNames.containerId(key)));
+                        .orElse(ContainerIds.shortId(ContainerIds.of(key)));
     }
 
     private StandaloneSpec withDefaults(StandaloneSpec asked, ImageHandle image) {

@@ -1,5 +1,6 @@
 package dev.muster.worker.container;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerLimits;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
@@ -61,7 +62,7 @@ public record TaskContainer(
     }
 
     public String id() {
-        return TaskNames.containerId(assigned.id());
+        return ContainerIds.of(assigned.id());
     }
 
     public String name() {

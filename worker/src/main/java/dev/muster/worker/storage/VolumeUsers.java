@@ -1,9 +1,9 @@
 package dev.muster.worker.storage;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.runtime.ContainerSummary;
-import dev.muster.worker.task.TaskNames;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ record VolumeUsers(Containers containers) {
                     .toList()) {
                 // A user is a task or a container.
                 ids.add(user);
-                ids.add(TaskNames.containerId(user));
+                ids.add(ContainerIds.of(user));
             }
         }
         return ids.isEmpty()

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.LetterCase;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAttachment;
@@ -24,7 +25,7 @@ public record ContainerEvents(HostEvents events, AssignedTask assigned) {
         attributes.put("image", assigned.container().getImage());
         attributes.put("name", TaskNames.containerName(assigned.task()));
         attributes.putAll(details);
-        events.container(action, TaskNames.containerId(assigned.id()), attributes);
+        events.container(action, ContainerIds.of(assigned.id()), attributes);
     }
 
     /** Tells that the container enters or leaves a network. */
@@ -38,7 +39,7 @@ public record ContainerEvents(HostEvents events, AssignedTask assigned) {
                 action,
                 id,
                 Map.of(
-                        "container", TaskNames.containerId(assigned.id()),
+                        "container", ContainerIds.of(assigned.id()),
                         "name",
                                 spec.map(known -> known.getAnnotations().getName())
                                         .orElse(id),

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.worker.runtime.ContainerExit;
 import dev.muster.worker.runtime.ContainerRuntime;
 import dev.muster.worker.runtime.RuntimeFailure;
@@ -33,7 +34,7 @@ final class ExitWatch implements AutoCloseable {
     void start() {
         if (thread == null) {
             thread = Thread.ofVirtual()
-                    .name("exit-" + TaskNames.shortId(containerId))
+                    .name("exit-" + ContainerIds.shortId(containerId))
                     .start(this::run);
         }
     }

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.worker.health.Prober;
 import dev.muster.worker.runtime.ExecPlan;
@@ -10,7 +11,7 @@ import java.util.List;
 /** The steps of a container that wait while one of its volumes is held, as it is during a freeze. Any thread. */
 public record HeldContainer(NodeServices node, String id, List<String> volumes) implements Prober {
     HeldContainer(NodeServices node, String taskId, ContainerSpec spec) {
-        this(node, TaskNames.containerId(taskId), TaskMounts.volumeNames(taskId, spec));
+        this(node, ContainerIds.of(taskId), TaskMounts.volumeNames(taskId, spec));
     }
 
     /** Returns the id of its first process. */

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.KernelSettings;
 import dev.muster.api.PredefinedNetwork;
@@ -76,7 +77,7 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
                         || found.phase() == ContainerSummary.Phase.PAUSED)
                 .map(found -> Path.of("/proc/" + found.pid() + "/ns/" + name))
                 .orElseThrow(() -> TaskFailure.fatal(
-                        flag + " container:" + TaskNames.shortId(containerId) + ": that container is not running"));
+                        flag + " container:" + ContainerIds.shortId(containerId) + ": that container is not running"));
     }
 
     /** The files below /etc of the container whose network it uses, by name. */
@@ -92,7 +93,7 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
 
     private Optional<String> taskOf(String containerId) {
         return node.directories().memory().tasks().stream()
-                .filter(task -> TaskNames.containerId(task).equals(containerId))
+                .filter(task -> ContainerIds.of(task).equals(containerId))
                 .findFirst();
     }
 
@@ -118,7 +119,7 @@ record Isolation(NodeServices node, AssignedTask assigned, KernelSettings kernel
                         .map(id -> taskOf(id)
                                 .map(memory::sharedMemory)
                                 .filter(Files::exists)
-                                .orElseThrow(() -> TaskFailure.fatal("--ipc container:" + TaskNames.shortId(id)
+                                .orElseThrow(() -> TaskFailure.fatal("--ipc container:" + ContainerIds.shortId(id)
                                         + ": that container must run, with --ipc shareable")));
         };
         shared.ifPresent(path -> {

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Ipam;
 import dev.muster.api.Ipv6Subnet;
 import dev.muster.api.LocalAttachments;
@@ -121,7 +122,7 @@ public final class LocalNetworks {
         }
         if (all.getNetworksCount() > 0 || TaskNames.isStandalone(assigned.task())) {
             all.addNames(TaskNames.containerName(assigned.task()))
-                    .addNames(TaskNames.shortId(TaskNames.containerId(assigned.id())));
+                    .addNames(ContainerIds.shortId(ContainerIds.of(assigned.id())));
         }
         return all.build();
     }

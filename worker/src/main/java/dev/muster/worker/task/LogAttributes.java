@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.KeySelection;
@@ -27,10 +28,10 @@ final class LogAttributes {
     /** @param expanded the container's spec without placeholders */
     static LogOrigin origin(
             String host, Instant now, Driver driver, Task task, ContainerSpec expanded, ImageHandle image) {
-        var id = TaskNames.containerId(task.getId());
+        var id = ContainerIds.of(task.getId());
         var name = TaskNames.containerName(task);
         var command = String.join(" ", OciProcess.arguments(expanded, image.config()));
-        var tag = TaskNames.shortId(id);
+        var tag = ContainerIds.shortId(id);
         var attributes = new TreeMap<String, String>();
         if (LogSettings.of(driver) instanceof LogSettings.Kept settings) {
             attributes.putAll(selected(settings, task, expanded));
@@ -38,7 +39,13 @@ final class LogAttributes {
                 tag = tag(
                         settings.tag(),
                         Placeholders.ofLog(
-                                id, TaskNames.shortId(id), name, expanded.getImage(), image.digest(), command, host));
+                                id,
+                                ContainerIds.shortId(id),
+                                name,
+                                expanded.getImage(),
+                                image.digest(),
+                                command,
+                                host));
                 if (settings.target().isEmpty()) {
                     attributes.put(TAG, tag);
                 }

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.ImageReference;
 import dev.muster.api.PortConfig;
@@ -81,7 +82,7 @@ final class Preparation {
         this.node = node;
         this.assigned = assigned;
         this.taskId = assigned.id();
-        this.containerId = TaskNames.containerId(taskId);
+        this.containerId = ContainerIds.of(taskId);
     }
 
     /** Prepares everything except the container. May be interrupted at any point. */
@@ -176,7 +177,7 @@ final class Preparation {
     }
 
     private String hostname(TaskTemplates templates, ContainerSpec expanded) {
-        var hostname = expanded.getHostname().isEmpty() ? TaskNames.shortId(containerId) : expanded.getHostname();
+        var hostname = expanded.getHostname().isEmpty() ? ContainerIds.shortId(containerId) : expanded.getHostname();
         ProcessRules.problemOfHostname(hostname)
                 .or(() -> templates.problemOfHostname(hostname))
                 .ifPresent(problem -> {

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Driver;
 import dev.muster.api.KernelSettings;
@@ -53,7 +54,7 @@ public record StandaloneSteps(NodeServices node, AssignedTask assigned) {
 
     /** An interrupt fails the start like any other error, so that the caller records it and cleans up. */
     public void start() {
-        var id = TaskNames.containerId(assigned.id());
+        var id = ContainerIds.of(assigned.id());
         try {
             var _ = new HeldContainer(node, id, List.copyOf(volumes())).start();
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.TaskState;
@@ -61,7 +62,7 @@ final class TaskController {
         this.listener = listener;
         this.progress = new TaskProgress(assigned, status);
         this.taskId = assigned.id();
-        this.containerId = TaskNames.containerId(taskId);
+        this.containerId = ContainerIds.of(taskId);
         this.teardown = new Teardown(node, taskId);
         this.lastFailure = LastFailure.ofTask(taskId);
         this.spec = assigned.container();

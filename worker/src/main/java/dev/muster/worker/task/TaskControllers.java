@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Ids;
 import dev.muster.api.NodeProblem;
@@ -227,7 +228,7 @@ public final class TaskControllers implements AutoCloseable {
         var running = new TreeMap<String, String>();
         statuses().forEach((task, status) -> {
             if (status.getState() == TaskState.TASK_STARTING || status.getState() == TaskState.TASK_RUNNING) {
-                running.put(task, TaskNames.containerId(task));
+                running.put(task, ContainerIds.of(task));
             }
         });
         return running;

@@ -1,5 +1,6 @@
 package dev.muster.worker.task;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Durations;
 import dev.muster.api.container.Signals;
@@ -26,7 +27,7 @@ final class Teardown {
     Teardown(NodeServices node, String taskId) {
         this.node = node;
         this.taskId = taskId;
-        this.containerId = TaskNames.containerId(taskId);
+        this.containerId = ContainerIds.of(taskId);
     }
 
     /**
@@ -63,7 +64,7 @@ final class Teardown {
         var exit = node.runtime().await(containerId, KILL_TIMEOUT);
         if (exit.isEmpty()) {
             throw TaskFailure.temporary("SIGKILL does not end it within " + KILL_TIMEOUT.toSeconds()
-                    + " s: a process of container " + TaskNames.shortId(containerId) + " may hang in the kernel");
+                    + " s: a process of container " + ContainerIds.shortId(containerId) + " may hang in the kernel");
         }
         return exit;
     }

@@ -11,6 +11,7 @@ import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
 import dev.muster.api.AssignmentsMessage;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Generation;
 import dev.muster.api.Network;
 import dev.muster.api.NetworkAssignment;
@@ -24,7 +25,6 @@ import dev.muster.worker.storage.StorageExecutor;
 import dev.muster.worker.storage.StorageLayout;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskLab;
-import dev.muster.worker.task.TaskNames;
 import dev.muster.worker.usage.HostUsage;
 import dev.muster.worker.volume.NodeVolumes;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -114,7 +114,7 @@ final class AgentLab implements AutoCloseable {
                 exchange -> exchange.respond(
                         200, "text/plain", (exchange.method() + " " + exchange.path()).getBytes(UTF_8)),
                 id -> agent.controllers().tasks().stream()
-                        .filter(task -> TaskNames.containerId(task.id()).equals(id))
+                        .filter(task -> ContainerIds.of(task.id()).equals(id))
                         .findFirst(),
                 new NodeVolumes(
                         lab.services.volumes(), () -> agent.controllers().volumeUsers()),

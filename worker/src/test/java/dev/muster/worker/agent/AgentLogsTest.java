@@ -14,6 +14,7 @@ import static dev.muster.worker.task.TaskLab.container;
 import static dev.muster.worker.task.TaskLab.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Driver;
 import dev.muster.api.LogOptions;
 import dev.muster.api.LogSelector;
@@ -22,7 +23,6 @@ import dev.muster.api.PublishRequest;
 import dev.muster.api.SubscriptionMessage;
 import dev.muster.api.TaskSpec;
 import dev.muster.worker.task.TaskLab;
-import dev.muster.worker.task.TaskNames;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,8 +62,8 @@ class AgentLogsTest {
         await("subscriptions", manager::hasSubscriptions);
         manager.assign(complete(1, 1, task(web(1)), revision(web(1))).build());
         awaitState(manager, 1, TASK_RUNNING);
-        node.lab.logs.write(TaskNames.containerId(id(1)), LogStream.LOG_STDOUT, "one\n");
-        node.lab.logs.write(TaskNames.containerId(id(1)), LogStream.LOG_STDERR, "unwanted\n");
+        node.lab.logs.write(ContainerIds.of(id(1)), LogStream.LOG_STDOUT, "one\n");
+        node.lab.logs.write(ContainerIds.of(id(1)), LogStream.LOG_STDERR, "unwanted\n");
         var selector = LogSelector.newBuilder().addServiceIds("service1");
         manager.subscribe(SubscriptionMessage.newBuilder()
                 .setId("s1")
@@ -74,7 +74,7 @@ class AgentLogsTest {
 
         manager.assign(incremental(1, 2, task(web(2))).build());
         awaitState(manager, 2, TASK_RUNNING);
-        node.lab.logs.write(TaskNames.containerId(id(2)), LogStream.LOG_STDOUT, "two\n");
+        node.lab.logs.write(ContainerIds.of(id(2)), LogStream.LOG_STDOUT, "two\n");
 
         await("line of the new task", () -> lines(manager, "s1").contains("two\n"));
         assertThat(lines(manager, "s1")).containsExactly("one\n", "two\n");
@@ -94,7 +94,7 @@ class AgentLogsTest {
         awaitState(manager, 1, TASK_RUNNING);
         for (int i = 0; i < 5000; i++) {
             node.lab.logs.write(
-                    TaskNames.containerId(id(1)), LogStream.LOG_STDOUT, "line " + i + " " + "x".repeat(100) + "\n");
+                    ContainerIds.of(id(1)), LogStream.LOG_STDOUT, "line " + i + " " + "x".repeat(100) + "\n");
         }
 
         manager.subscribe(SubscriptionMessage.newBuilder()
@@ -129,10 +129,10 @@ class AgentLogsTest {
             int task = i < 3000 ? 2 : i < 6000 ? 1 : 1 + i % 2;
             written.add(i + "x".repeat(100) + "\n");
             node.lab.logs.write(
-                    TaskNames.containerId(id(task)), LogStream.LOG_STDOUT, written.getLast(), Instant.ofEpochMilli(i));
+                    ContainerIds.of(id(task)), LogStream.LOG_STDOUT, written.getLast(), Instant.ofEpochMilli(i));
         }
         for (var part : List.of("y".repeat(16_384), "end\n")) {
-            node.lab.logs.write(TaskNames.containerId(id(1)), LogStream.LOG_STDOUT, part, Instant.ofEpochMilli(8000));
+            node.lab.logs.write(ContainerIds.of(id(1)), LogStream.LOG_STDOUT, part, Instant.ofEpochMilli(8000));
         }
         written.add("y".repeat(16_384) + "end\n");
 
@@ -170,7 +170,7 @@ class AgentLogsTest {
         var task = TaskLab.task(1, TASK_RUNNING, spec);
         manager.assign(complete(1, 1, task(task), revision(task)).build());
         awaitState(manager, 1, TASK_RUNNING);
-        node.lab.logs.write(TaskNames.containerId(id(1)), LogStream.LOG_STDOUT, "one\n");
+        node.lab.logs.write(ContainerIds.of(id(1)), LogStream.LOG_STDOUT, "one\n");
 
         manager.subscribe(SubscriptionMessage.newBuilder()
                 .setId("s1")
@@ -186,8 +186,7 @@ class AgentLogsTest {
                         Map.entry("REGION", "north=1"),
                         Map.entry(
                                 "tag",
-                                "web.1." + id(1) + "/"
-                                        + TaskNames.containerId(id(1)).substring(0, 12)));
+                                "web.1." + id(1) + "/" + ContainerIds.of(id(1)).substring(0, 12)));
     }
 
     @Test

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.muster.api.Assignment;
 import dev.muster.api.AssignmentChange;
 import dev.muster.api.AssignmentKey;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Listening;
 import dev.muster.api.NodeProblem;
 import dev.muster.api.Task;
@@ -28,7 +29,6 @@ import dev.muster.api.TaskState;
 import dev.muster.api.UpdateTaskStatusRequest;
 import dev.muster.net.OverlayException;
 import dev.muster.worker.task.TaskLab;
-import dev.muster.worker.task.TaskNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +158,7 @@ class AgentTest {
         int port = manager.port();
         manager.close();
         await("connection lost", () -> !node.agent.connected());
-        node.lab.runtime.end(TaskNames.containerId(id(1)), 4, false);
+        node.lab.runtime.end(ContainerIds.of(id(1)), 4, false);
         await(
                 "failed",
                 () -> node.agent.controllers().status(id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);
@@ -228,7 +228,7 @@ class AgentTest {
 
         assertThat(node.lab.network.programmed()).hasSize(programs + 1);
         assertThat(node.lab.network.programmed().getLast().endpoints()).hasSize(1);
-        node.lab.runtime.end(TaskNames.containerId(id(1)), 9, false);
+        node.lab.runtime.end(ContainerIds.of(id(1)), 9, false);
         await(
                 "watched",
                 () -> node.agent.controllers().status(id(1)).orElseThrow().getState() == TaskState.TASK_FAILED);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeRole;
 import dev.muster.api.StorageReport;
@@ -15,7 +16,6 @@ import dev.muster.worker.container.Containers;
 import dev.muster.worker.runtime.ContainerSummary;
 import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskLab;
-import dev.muster.worker.task.TaskNames;
 import dev.muster.worker.volume.VolumeRequest;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -97,7 +97,7 @@ final class StorageLab implements AutoCloseable {
                 Mount.newBuilder().setType(Mount.Type.VOLUME).setSource(volume).setTarget("/data");
         controllers.assign(TaskLab.task(
                 number, desired, TaskLab.container().addMounts(mount).build()));
-        return TaskNames.containerId(TaskLab.id(number));
+        return ContainerIds.of(TaskLab.id(number));
     }
 
     String task(int number, String volume, TaskState desired) {

@@ -8,6 +8,7 @@ import static dev.muster.worker.task.TaskLab.id;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.NetworkAssignment;
 import dev.muster.api.NetworkAttachment;
 import dev.muster.worker.runtime.ContainerMount;
@@ -64,7 +65,7 @@ class NodeNetworksTest {
         assign("host");
         await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
 
-        var plan = lab.runtime.plan(TaskNames.containerId(id(1)));
+        var plan = lab.runtime.plan(ContainerIds.of(id(1)));
         assertThat(plan.hostname()).isEqualTo("host-1");
         assertThat(plan.mounts())
                 .filteredOn(mount -> mount.target().equals("/etc/hosts"))

@@ -15,6 +15,7 @@ import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.Config;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.DnsConfig;
 import dev.muster.api.FileTarget;
@@ -82,7 +83,7 @@ class PreparationTest {
     private ContainerPlan prepared(AssignedTask task) {
         controllers.assign(task);
         await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
-        return lab.runtime.plan(TaskNames.containerId(id(1)));
+        return lab.runtime.plan(ContainerIds.of(id(1)));
     }
 
     private String rejected(AssignedTask task) {
@@ -254,16 +255,16 @@ class PreparationTest {
                 plain.networks(),
                 plain.defaultLogDriver());
         controllers.assign(task);
-        await("attaching is not done before the network is in force", () -> lab.logs.has(TaskNames.containerId(id(1))));
+        await("attaching is not done before the network is in force", () -> lab.logs.has(ContainerIds.of(id(1))));
         assertThat(lab.network.attached()).isEmpty();
 
         lab.networks.program(new dev.muster.net.OverlayTables(
                 Map.of("net1", NetworkAssignment.getDefaultInstance()), List.of(), List.of(), List.of()));
         await("running", () -> reports.last(id(1)).getState() == TASK_RUNNING);
 
-        var plan = lab.runtime.plan(TaskNames.containerId(id(1)));
+        var plan = lab.runtime.plan(ContainerIds.of(id(1)));
         var hostname = plan.hostname();
-        assertThat(hostname).isEqualTo(TaskNames.containerId(id(1)).substring(0, 12));
+        assertThat(hostname).isEqualTo(ContainerIds.of(id(1)).substring(0, 12));
         assertThat(reports.last(id(1)).getContainer().getHostname()).isEqualTo(hostname);
         assertThat(plan.network()).isEqualTo(new ContainerNetwork.Namespace(Path.of("/run/netns/" + id(1))));
         assertThat(bind(plan, "/etc/hosts").source())
@@ -319,7 +320,7 @@ class PreparationTest {
         assertThat(lab.volumes.list()).hasSize(2);
         controllers.assign(desired(task, TASK_SHUTDOWN));
         await("stopped", () -> reports.last(id(1)).getState() == TASK_SHUTDOWN);
-        assertThat(lab.runtime.calls()).contains("kill " + TaskNames.containerId(id(1)) + " 3");
+        assertThat(lab.runtime.calls()).contains("kill " + ContainerIds.of(id(1)) + " 3");
         controllers.withdraw(id(1));
         await("erased", () -> reports.erased.contains(id(1)));
         assertThat(lab.volumes.list())

@@ -17,6 +17,7 @@ import static dev.muster.worker.task.TaskLab.id;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Durations;
 import dev.muster.api.EndpointSpec;
 import dev.muster.api.HealthConfig;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Controllers at work on a fake runtime. */
 @Tag("kernel")
 class TaskControllersTest {
-    private static final String CONTAINER_1 = TaskNames.containerId(id(1));
+    private static final String CONTAINER_1 = ContainerIds.of(id(1));
 
     @TempDir
     Path directory;
@@ -171,7 +172,7 @@ class TaskControllersTest {
         controllers.assign(task(2, TASK_RUNNING, container().addCommand("false").build()));
         controllers.assign(task(3, TASK_RUNNING, container().build()));
         awaitState(3, TASK_RUNNING);
-        lab.runtime.end(TaskNames.containerId(id(3)), 137, true);
+        lab.runtime.end(ContainerIds.of(id(3)), 137, true);
 
         awaitState(1, TASK_COMPLETE);
         awaitState(2, TASK_FAILED);

@@ -12,6 +12,7 @@ import static dev.muster.worker.task.TaskLab.id;
 import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ContainerIds;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How a new process takes over the tasks that an earlier process left. */
 @Tag("kernel")
 class TaskRestartTest {
-    private static final String CONTAINER_1 = TaskNames.containerId(id(1));
+    private static final String CONTAINER_1 = ContainerIds.of(id(1));
 
     @TempDir
     Path directory;
@@ -185,7 +186,7 @@ class TaskRestartTest {
 
         assertThat(lab.runtime.list())
                 .singleElement()
-                .satisfies(left -> assertThat(left.id()).isEqualTo(TaskNames.containerId(id(2))));
+                .satisfies(left -> assertThat(left.id()).isEqualTo(ContainerIds.of(id(2))));
         assertThat(lab.network.attached()).containsOnlyKeys(id(2));
         assertThat(lab.directories.tasks()).containsExactly(id(2));
         assertThat(lab.journal.statuses()).containsOnlyKeys(id(2));

@@ -11,6 +11,7 @@ import static dev.muster.worker.task.TaskLab.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Mount;
 import dev.muster.api.VolumeOptions;
 import dev.muster.worker.mount.HeldPath;
@@ -62,7 +63,7 @@ class TaskTmpfsTest {
     private ContainerPlan prepared(AssignedTask task) {
         controllers.assign(task);
         await("running, not " + reports.all, () -> reports.last(id(1)).getState() == TASK_RUNNING);
-        return lab.runtime.plan(TaskNames.containerId(id(1)));
+        return lab.runtime.plan(ContainerIds.of(id(1)));
     }
 
     private static ContainerMount.Bind bind(ContainerPlan plan, String target) {

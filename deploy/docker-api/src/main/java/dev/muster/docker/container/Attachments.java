@@ -1,6 +1,7 @@
 package dev.muster.docker.container;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.DualStack;
 import dev.muster.api.IpamConfig;
 import dev.muster.api.Network;
@@ -18,7 +19,6 @@ import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
 import dev.muster.worker.runtime.RuntimeFailure;
 import dev.muster.worker.task.NodeServices;
-import dev.muster.worker.task.TaskNames;
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -86,7 +86,7 @@ public record Attachments(NodeServices node) {
             var address6 = place.getAddress6();
             var aliases = new LinkedHashSet<>(attachment.getAliasesList());
             if (idsAsAliases && !PredefinedNetwork.is(network)) {
-                aliases.add(TaskNames.shortId(container.id()));
+                aliases.add(ContainerIds.shortId(container.id()));
                 aliases.add(container.spec().getHostname());
             }
             var json = EndpointForms.asked(settings);
@@ -104,7 +104,7 @@ public record Attachments(NodeServices node) {
                     .put("GlobalIPv6Address", bare(address6))
                     .put("GlobalIPv6PrefixLen", prefixLength(address6));
             var names = json.putArray("DNSNames");
-            names.add(container.name()).add(TaskNames.shortId(container.id()));
+            names.add(container.name()).add(ContainerIds.shortId(container.id()));
             attachment.getAliasesList().forEach(names::add);
         }
         return networks;

@@ -1,5 +1,6 @@
 package dev.muster.docker.container;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.ExecInput;
 import dev.muster.api.ExecOrder;
 import dev.muster.api.ExecOutput;
@@ -22,7 +23,6 @@ import dev.muster.rpc.RpcFailure;
 import dev.muster.worker.container.ContainerFailure;
 import dev.muster.worker.container.Containers;
 import dev.muster.worker.container.TaskContainer;
-import dev.muster.worker.task.TaskNames;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -178,7 +178,7 @@ public final class DockerContainers {
 
         @Override
         public String containerId() {
-            return TaskNames.containerId(task.getId());
+            return ContainerIds.of(task.getId());
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.muster.docker.container;
 import static dev.muster.worker.task.TaskLab.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.api.ContainerIds;
 import dev.muster.api.LogStream;
 import dev.muster.api.Mount;
 import dev.muster.api.NodeProblem;
@@ -18,7 +19,6 @@ import dev.muster.worker.container.Containers;
 import dev.muster.worker.task.AssignedTask;
 import dev.muster.worker.task.TaskControllers;
 import dev.muster.worker.task.TaskLab;
-import dev.muster.worker.task.TaskNames;
 import dev.muster.worker.usage.HostUsage;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 @Tag("kernel")
 class ContainerApiTest {
-    private static final String FIRST = TaskNames.containerId(TaskLab.id(1));
+    private static final String FIRST = ContainerIds.of(TaskLab.id(1));
     private static final String NAME = "web.1." + TaskLab.id(1);
 
     @TempDir

@@ -1,6 +1,6 @@
 package dev.muster.manager.orchestrator.slot;
 
-import dev.muster.api.Ids;
+import dev.muster.api.ContainerIds;
 import dev.muster.api.Service;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
@@ -19,7 +19,7 @@ public final class NewTasks {
     /** A task without a place; the caller gives it a slot or a node. A job's task is to run to completion. */
     public static Task.Builder of(Service service, RandomGenerator random, Instant now) {
         var task = Task.newBuilder()
-                .setId(Ids.create(random))
+                .setId(ContainerIds.newTaskId("", random))
                 .setServiceId(service.getId())
                 .setServiceName(service.getSpec().getAnnotations().getName())
                 .setRevision(service.getRevision())
