@@ -248,7 +248,7 @@ record AssignmentSet(
                 case STORAGE_WORK -> works.put(item.getStorageWork().getId(), item.getStorageWork());
                 case CSI_WORK -> csiWorks.put(item.getCsiWork().getId(), item.getCsiWork());
                 // An item from a newer manager. This version does not know it and ignores it.
-                case ITEM_NOT_SET -> {}
+                case PROXY, VIRTUAL_HOST, ITEM_NOT_SET -> {}
             }
         }
 
@@ -265,7 +265,7 @@ record AssignmentSet(
                 case NETWORK_SERVICE -> services;
                 case STORAGE_WORK -> works;
                 case CSI_WORK -> csiWorks;
-                case UNRECOGNIZED -> new Part<>(Map.of());
+                case PROXY, VIRTUAL_HOST, UNRECOGNIZED -> new Part<>(Map.of());
             };
         }
 

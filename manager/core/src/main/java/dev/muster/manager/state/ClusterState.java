@@ -2,10 +2,12 @@ package dev.muster.manager.state;
 
 import com.google.protobuf.Message;
 import dev.muster.api.AuditEntry;
+import dev.muster.api.CertificateIssuer;
 import dev.muster.api.Cluster;
 import dev.muster.api.ClusterLogin;
 import dev.muster.api.ClusterVolume;
 import dev.muster.api.Config;
+import dev.muster.api.HostCertificate;
 import dev.muster.api.Ids;
 import dev.muster.api.Kind;
 import dev.muster.api.Names;
@@ -246,6 +248,18 @@ public final class ClusterState {
     /** By name. */
     public SortedMap<String, ClusterVolume> clusterVolumes() {
         return table(Kind.KIND_CLUSTER_VOLUME);
+    }
+
+    public SortedMap<String, HostCertificate> certificates() {
+        return table(Kind.KIND_CERTIFICATE);
+    }
+
+    public SortedMap<String, CertificateIssuer> issuers() {
+        return table(Kind.KIND_ISSUER);
+    }
+
+    public RouteIndex routes() {
+        return indexes.routes();
     }
 
     /** All objects of a kind. */
