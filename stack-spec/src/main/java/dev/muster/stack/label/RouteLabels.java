@@ -1,6 +1,7 @@
 package dev.muster.stack.label;
 
 import dev.muster.api.Route;
+import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
 import dev.muster.stack.grammar.SyntaxFailure;
 import java.util.ArrayList;
@@ -36,8 +37,13 @@ public record RouteLabels(List<Route> routes, SortedMap<String, String> problems
         return new RouteLabels(List.copyOf(routes), problems);
     }
 
-    /** Whether a proxy has to reach the service's tasks. */
-    public boolean needTasks() {
-        return routes.stream().anyMatch(route -> route.getRedirect().isEmpty());
+    /** The tasks' ports that the service's routes lead to, in order. */
+    public static List<Integer> ports(ServiceSpec spec) {
+        return of(spec.getAnnotations().getLabelsMap()).routes.stream()
+                .filter(route -> route.getRedirect().isEmpty())
+                .map(Route::getPort)
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +22,19 @@ public final class RouteIndex {
     /** Stands for the dashboard where a route names its service. */
     public static final String DASHBOARD = "";
 
-    static final RouteIndex EMPTY = new RouteIndex(PersistentMap.ofTexts(), Index.ofTexts());
+    static final RouteIndex EMPTY = new RouteIndex(PersistentMap.ofTexts(), Index.ofTexts(), PersistentMap.ofTexts());
 
     private final PersistentMap<String, List<Route>> byService;
     private final Index<String, List<Route>> byHost;
+    private final PersistentMap<String, List<Route>> withSecrets;
 
-    private RouteIndex(PersistentMap<String, List<Route>> byService, Index<String, List<Route>> byHost) {
+    private RouteIndex(
+            PersistentMap<String, List<Route>> byService,
+            Index<String, List<Route>> byHost,
+            PersistentMap<String, List<Route>> withSecrets) {
         this.byService = byService;
         this.byHost = byHost;
+        this.withSecrets = withSecrets;
     }
 
     public boolean isEmpty() {
@@ -49,6 +55,15 @@ public final class RouteIndex {
         return byHost.at(host).values().stream().flatMap(List::stream).toList();
     }
 
+    public Stream<Route> all() {
+        return byService.values().stream().flatMap(List::stream);
+    }
+
+    /** The routes that name a secret. */
+    public List<Route> withSecrets() {
+        return withSecrets.values().stream().flatMap(List::stream).toList();
+    }
+
     RouteIndex with(ObjectKey key, @Nullable Message before, @Nullable Message after) {
         var source = source(after);
         if (source.equals(source(before))) {
@@ -61,6 +76,9 @@ public final class RouteIndex {
                         .setServiceName(source.getName())
                         .build())
                 .toList();
+        if (routes.equals(ofService(id))) {
+            return this;
+        }
         var hosts = byHost;
         for (var route : ofService(id)) {
             hosts = hosts.minus(route.getHost(), id);
@@ -69,7 +87,14 @@ public final class RouteIndex {
                 routes.stream().collect(Collectors.groupingBy(Route::getHost)).entrySet()) {
             hosts = hosts.plus(host.getKey(), id, host.getValue());
         }
-        return new RouteIndex(routes.isEmpty() ? byService.minus(id) : byService.plus(id, routes), hosts);
+        var secret = routes.stream()
+                .filter(route -> !route.getTlsSecret().isEmpty()
+                        || !route.getUsersSecret().isEmpty())
+                .toList();
+        return new RouteIndex(
+                routes.isEmpty() ? byService.minus(id) : byService.plus(id, routes),
+                hosts,
+                secret.isEmpty() ? withSecrets.minus(id) : withSecrets.plus(id, secret));
     }
 
     private static Annotations source(@Nullable Message object) {
