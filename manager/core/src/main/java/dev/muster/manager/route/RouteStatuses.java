@@ -8,6 +8,7 @@ import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.RouteStatus;
 import dev.muster.api.Service;
+import dev.muster.api.ShownText;
 import dev.muster.api.Task;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
@@ -121,12 +122,12 @@ public final class RouteStatuses {
         if (ready > 0 || isIdle(status.getRoute())) {
             return;
         }
-        fail(
-                status,
-                running.isEmpty()
-                        ? "no ready task" + (service.hasStopped() ? ": the service is stopped" : "")
-                        : "no ready task: none listens on port " + port
-                                + ". If the service has another port, set port=N");
+        var reason = running.stream()
+                .map(task -> task.getStatus().getErr())
+                .max(Comparator.comparingInt(String::length))
+                .map(error -> ": " + (error.isEmpty() ? "nothing listens yet" : ShownText.line(error))
+                        + " (the route has port=" + port + ")");
+        fail(status, "no ready task" + reason.orElse(service.hasStopped() ? ": the service is stopped" : ""));
     }
 
     private List<Task> running(String serviceId) {

@@ -317,17 +317,7 @@ public final class ClusterState {
     }
 
     public Collection<Task> tasksBySlot(Slot slot) {
-        var slots = indexes.tasks().slots(slot.serviceId());
-        if (slot.number() != 0 || !slot.nodeId().isEmpty()) {
-            return slots.at(slot).values();
-        }
-        // The first task of a job: it is filed under the node that it was given.
-        var tasks = new ArrayList<Task>();
-        slots.entries()
-                .headMap(Slot.replica(slot.serviceId(), 1))
-                .values()
-                .forEach(filed -> tasks.addAll(filed.values()));
-        return Collections.unmodifiableList(tasks);
+        return indexes.tasks().inSlot(slot);
     }
 
     /** All tasks that name the node, ended ones too, by id. */

@@ -3,7 +3,6 @@ package dev.muster.manager.control.service;
 import dev.muster.api.CsiLabel;
 import dev.muster.api.ServiceSpec;
 import dev.muster.api.ShownText;
-import dev.muster.manager.placement.HomeVolumes;
 import dev.muster.manager.storage.VolumePolicies;
 import dev.muster.stack.label.RouteLabels;
 import dev.muster.stack.schema.Suggestions;
@@ -12,8 +11,8 @@ import java.util.stream.Stream;
 
 /** Finds labels that look like settings and have no effect. They are not refused: any label is valid. Pure. */
 public final class UnknownLabels {
-    private static final List<String> OF_SERVICES = List.of(
-            RouteLabels.KEY, CsiLabel.KEY, VolumePolicies.BEFORE, HomeVolumes.MAY_START_EMPTY, ImagePins.ID_LABEL);
+    private static final List<String> OF_SERVICES =
+            List.of(RouteLabels.KEY, CsiLabel.KEY, VolumePolicies.BEFORE, ImagePins.ID_LABEL);
 
     private UnknownLabels() {}
 
