@@ -375,15 +375,9 @@ class PreparationTest {
             case "env" -> spec.addEnv(value).build();
             case "hostname" -> spec.setHostname(value).build();
             case "image" -> spec.setImage(value).build();
-            case "bind" ->
+            case "bind", "volume" ->
                 spec.addMounts(Mount.newBuilder()
-                                .setType(Mount.Type.BIND)
-                                .setSource(value)
-                                .setTarget("/x"))
-                        .build();
-            case "volume" ->
-                spec.addMounts(Mount.newBuilder()
-                                .setType(Mount.Type.VOLUME)
+                                .setType(part.equals("bind") ? Mount.Type.BIND : Mount.Type.VOLUME)
                                 .setSource(value)
                                 .setTarget("/x"))
                         .build();
