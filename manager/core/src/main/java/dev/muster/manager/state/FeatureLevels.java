@@ -92,6 +92,10 @@ public final class FeatureLevels {
                 || change.getObject().getCluster().hasBackupTarget()) {
             return STORAGE;
         }
+        return neededUpToLevel7(change);
+    }
+
+    private static int neededUpToLevel7(Change change) {
         if (change.getObject().getService().hasStopped()) {
             return STOPPED_SERVICES;
         }
