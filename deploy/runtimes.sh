@@ -12,8 +12,8 @@ deploy=$(cd "$(dirname "$(readlink -f "$0")")" && pwd)
 # shellcheck source=lib/mirror.sh
 . "$deploy/lib/mirror.sh"
 
-programs=(containerd containerd-shim-runc-v2 ctr runc crun)
-packages=(containerd runc crun)
+programs=(containerd containerd-shim-runc-v2 ctr runc crun haproxy)
+packages=(containerd runc crun haproxy)
 
 # Downloads the packages with all their dependencies, as if nothing were installed.
 download() {
