@@ -43,7 +43,7 @@ final class PortWatch implements AutoCloseable {
                         ? List.of()
                         : node.directories().exposedPorts(assigned.id()));
         if (started
-                || expected.ports().isEmpty()
+                || (expected.ports().isEmpty() && assigned.routedPorts().isEmpty())
                 || HealthCheck.of(spec.getHealthcheck()).isPresent()) {
             return;
         }
@@ -65,7 +65,9 @@ final class PortWatch implements AutoCloseable {
         }
     }
 
-    private void check(ExpectedPorts expected, Duration age) {
+    private void check(ExpectedPorts fixed, Duration age) {
+        // Routes change while the task runs.
+        var expected = fixed.withRouted(progress.assigned().routedPorts());
         var task = progress.assigned().task();
         var missing = expected.missing(protocol -> node.networks().openPorts(task.getId(), protocol));
         boolean late = age.toSeconds() >= Math.max(TaskStates.LISTEN_WITHIN_SECONDS, task.getListenWithinSeconds());
