@@ -22,7 +22,7 @@ record Backend(String name, String serviceId, String serverOptions, String rules
     private static final String SELF = "\0";
 
     /** HAProxy 2.6 does not give these defaults to a server that is added through the socket. */
-    private static final String POOL = " weight 1 pool-max-conn -1 pool-purge-delay 5s max-reuse -1";
+    private static final String POOL = " weight 1 pool-max-conn -1 pool-purge-delay 5s";
 
     static Backend of(Route route, Routes all) {
         var rules = new ArrayList<String>();
