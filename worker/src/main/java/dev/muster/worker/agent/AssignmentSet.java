@@ -94,15 +94,10 @@ record AssignmentSet(
             }
         });
         var taskNetworks = new TreeMap<String, NetworkAssignment>();
-        var routedPorts = new ArrayList<Integer>();
         for (var attachment : task.getNetworksList()) {
-            var key = attachment.getNetworkId() + "/" + task.getServiceId();
-            routedPorts.addAll(services.getOrDefault(key, NetworkService.getDefaultInstance())
-                    .getRoutedPortsList());
             pick(networks, attachment.getNetworkId(), taskNetworks);
         }
-        return Optional.of(new AssignedTask(
-                task, revision, taskSecrets, taskConfigs, taskNetworks, defaultLogDriver, routedPorts));
+        return Optional.of(new AssignedTask(task, revision, taskSecrets, taskConfigs, taskNetworks, defaultLogDriver));
     }
 
     /** The containers to which updates will bring this node's tasks next. */

@@ -32,8 +32,8 @@ record Backend(String name, String serviceId, String serverOptions, String rules
             rules.add("http-request deny unless allowed");
         }
         if (hasTls(route) && (!redirects || hasUsers(route))) {
-            rules.addAll(
-                    redirect(true, "%[var(txn.host)]", all.settings(), "!{ ssl_fc } !{ var(txn.https) -m found }"));
+            rules.addAll(redirect(
+                    true, "%[var(txn.host)]", all.settings(), "{ so_name -m str http } !{ var(txn.https) -m found }"));
         }
         if (hasUsers(route)) {
             rules.add("http-request auth realm Restricted"
@@ -112,6 +112,10 @@ record Backend(String name, String serviceId, String serverOptions, String rules
     private static String redirect(boolean tls, String authority, String condition) {
         return "http-request redirect code 308 location " + (tls ? "https://" : "http://") + authority + "%[pathq] if "
                 + condition;
+    }
+
+    boolean h2c() {
+        return serverOptions.endsWith(" proto h2");
     }
 
     boolean sticky() {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *
  * <p>Backends read these variables: {@code host}, as requested; {@code route}, its HOST/PATH/; {@code client}; and, from
  * a trusted proxy, {@code https} and {@code default_ports}, which say how the client has reached that proxy.
+ * A listener's name is the scheme of its requests.
  */
 final class Frontend {
     /** Longer than the minute for which load balancers keep idle connections. */
@@ -74,6 +75,7 @@ final class Frontend {
                 .mapToLong(Backend::timeoutMillis)
                 .reduce(KEEP_ALIVE_MILLIS, Math::max);
         var rules = listeners(settings, machine)
+                + Handover.rules(machine.user())
                 + HOST
                 + (routes.hosts().keySet().stream().anyMatch(name -> name.startsWith("*")) ? WILDCARD : "")
                 + (settings.getAcmeThumbprint().isEmpty() ? "" : challenge(settings.getAcmeThumbprint()))
@@ -83,7 +85,10 @@ final class Frontend {
                 + headers(settings)
                 + choice(shares.values().stream().mapToInt(List::size).max().orElse(0));
         var files = new TreeMap<String, String>();
-        files.put(ProxyPlan.CONFIG, sections(machine.user(), clientMillis) + rules.indent(2));
+        files.put(
+                ProxyPlan.CONFIG,
+                sections(machine.user(), clientMillis) + Handover.backends(clientMillis) + "frontend routes\n"
+                        + rules.indent(2));
         files.put("hosts.map", identityMap(routes.hosts().keySet().stream()));
         files.put("routes.map", identityMap(shares.keySet().stream()));
         files.put("lower-case.map", identityMap(shares.keySet().stream().map(LetterCase::lower)));
@@ -109,7 +114,7 @@ final class Frontend {
         return """
               user %s
               gid 65534
-              chroot empty
+              chroot jail
               noreuseport
               fd-hard-limit 131072
               hard-stop-after 1h
@@ -133,7 +138,6 @@ final class Frontend {
               option redispatch 1
               option idle-close-on-response
             backend unavailable
-            frontend routes
             """.formatted(user, clientMillis, KEEP_ALIVE_MILLIS);
     }
 
@@ -149,8 +153,8 @@ final class Frontend {
         var text = new StringBuilder();
         for (var address : machine.addresses()) {
             text.append("""
-                bind %1$s:%2$s%4$s
-                bind %1$s:%3$s%4$s ssl strict-sni crt-list certificates.list alpn h2,http/1.1
+                bind %1$s:%2$s%4$s name http
+                bind %1$s:%3$s%4$s name https ssl strict-sni crt-list certificates.list alpn h2,http/1.1
                 """.formatted(
                     address, settings.getHttpPort(), settings.getHttpsPort(), address.contains(":") ? " v6only" : ""));
         }
@@ -185,12 +189,12 @@ final class Frontend {
         }
         BiConsumer<String, String> add = (name, value) -> text.append("http-request add-header " + name + " " + value
                 + (trusts ? " unless { req.fhdr(" + name + ") -m found }\n" : "\n"));
-        add.accept("X-Forwarded-Proto", "%[ssl_fc,iif(https,http)]");
+        add.accept("X-Forwarded-Proto", "%[so_name]");
         add.accept("X-Forwarded-Host", "%[req.fhdr(host)]");
         return text + "http-request add-header X-Forwarded-Port %[dst_port]" + (trusts ? " unless trusted\n" : "\n")
                 + """
             http-request set-header X-Real-IP %[var(txn.client)]
-            option forwardfor
+            http-request add-header X-Forwarded-For %[src]
             """;
     }
 

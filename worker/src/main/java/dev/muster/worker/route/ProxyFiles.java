@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,10 +23,10 @@ record ProxyFiles(Path directory) {
 
     /** Writes the files for a start, and deletes the keys that it does not need. */
     void write(Map<String, String> files) throws IOException {
-        var jail = directory.resolve("empty");
+        var jail = directory.resolve("jail");
         if (!Files.exists(jail) || !Mounts.onTmpfs(jail)) {
             Mounts.mountSecretTmpfs("muster-proxy", Files.createDirectories(directory), "size=512m");
-            Files.createDirectory(jail);
+            Files.setPosixFilePermissions(Files.createDirectory(jail), PosixFilePermissions.fromString("rwx--x--x"));
         }
         try (var keys = Files.newDirectoryStream(directory, "*.pem")) {
             for (var key : keys) {

@@ -2,6 +2,7 @@ package dev.muster.worker.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.api.Route;
 import dev.muster.api.RouteSyntax;
 import dev.muster.api.VirtualHost;
 import java.security.MessageDigest;
@@ -24,7 +25,7 @@ final class ProxyPlan {
     private final Routes routes;
     private final Map<String, String> problems = new TreeMap<>();
     private final Map<String, Backend> backends = new TreeMap<>();
-    private final Map<String, String> serviceNames = new HashMap<>();
+    private final Map<String, Route> services = new HashMap<>();
 
     /** By HOST/PATH/. */
     private final Map<String, List<Share>> shares = new TreeMap<>();
@@ -70,7 +71,7 @@ final class ProxyPlan {
             shares.computeIfAbsent(host.getName() + route.getPath() + "/", _ -> new ArrayList<>())
                     .add(new Share(backend, route.hasWeight() ? route.getWeight() : 1));
             if (!route.getServiceId().isEmpty()) {
-                serviceNames.put(route.getServiceId(), route.getServiceName());
+                services.put(route.getServiceId(), route);
             }
         }
         if (!host.getChainPem().isEmpty()) {
@@ -92,8 +93,9 @@ final class ProxyPlan {
         return backends;
     }
 
-    Map<String, String> serviceNames() {
-        return serviceNames;
+    /** One route of each service, by the service's id. */
+    Map<String, Route> services() {
+        return services;
     }
 
     /** Chain and key, by host. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes one HAProxy process through its socket, and knows what that process has. After a reload the session keeps the
- * old process alive and within reach, so that its last requests go to the right tasks and are counted. One thread.
+ * old process alive and within reach, so that its last requests are counted. One thread.
  */
 final class ProxySession implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ProxySession.class.getName());
@@ -32,6 +32,7 @@ final class ProxySession implements AutoCloseable {
     private ProxyPlan plan;
     private @Nullable ReadyTasks tasks;
     private boolean needsReload;
+    private boolean wastesConnections;
 
     /** @param adopted whether an earlier session has counted the requests up to now */
     ProxySession(AdminSocket socket, ProxyPlan plan, boolean adopted) throws IOException {
@@ -71,6 +72,11 @@ final class ProxySession implements AutoCloseable {
         return needsReload;
     }
 
+    /** HAProxy 2.6 opens a connection for each request to an HTTP/2 server that came through the socket. */
+    boolean wastesConnections() {
+        return wastesConnections;
+    }
+
     /** Takes another plan's certificates, and its weights with the next {@link #follow}. False: it needs a reload. */
     boolean change(ProxyPlan next) throws IOException {
         if (needsReload
@@ -107,6 +113,7 @@ final class ProxySession implements AutoCloseable {
                 if (!before.contains(address)) {
                     run(SocketCommand.enable(backend, address, disabled));
                     disabled.remove(backend.name() + "/" + address);
+                    wastesConnections |= backend.h2c() && socket.info("Version").startsWith("2.");
                 }
             }
             leaving.addAll(before.stream()

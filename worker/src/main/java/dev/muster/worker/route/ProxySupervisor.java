@@ -29,6 +29,9 @@ final class ProxySupervisor implements AutoCloseable {
     /** A process that has not answered for this long is replaced. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
+    /** One reload serves many tasks of an update. See {@link ProxySession#wastesConnections}. */
+    private static final Duration OPTIONAL_RELOAD_PAUSE = Duration.ofSeconds(30);
+
     private static final int MAX_HOST_PROBLEMS = 20;
     private static final int MAX_PROBLEM_LENGTH = 400;
 
@@ -59,12 +62,11 @@ final class ProxySupervisor implements AutoCloseable {
         nextCount = nextStart;
     }
 
-    /** Gives the tasks to all processes that run, and counts their requests. Adopts a process that has no session. */
+    /** Gives the tasks to the current process, and counts the requests of all. Adopts a process that has no session. */
     void follow(ReadyTasks tasks) {
         boolean counts = isDue(nextCount);
         if (counts) {
             nextCount = after(COUNT_PAUSE);
-            metrics.services(served == null ? Map.of() : served.serviceNames(), tasks.stacks());
         }
         try {
             if (served == null) {
@@ -79,6 +81,7 @@ final class ProxySupervisor implements AutoCloseable {
             } else {
                 if (session == null) {
                     session = new ProxySession(processes.connect(), served, true);
+                    metrics.services(served.services());
                 }
                 session.follow(tasks);
                 if (counts) {
@@ -90,17 +93,16 @@ final class ProxySupervisor implements AutoCloseable {
         } catch (IOException e) {
             lost(e);
         }
-        draining.removeIf(old -> !drain(old, tasks, counts));
+        if (counts) {
+            draining.removeIf(old -> !drain(old));
+        }
     }
 
     /** False once the old process is done. */
-    private boolean drain(ProxySession old, ReadyTasks tasks, boolean counts) {
+    private boolean drain(ProxySession old) {
         try {
-            old.follow(tasks);
-            boolean needed = !counts || old.hasClients();
-            if (counts) {
-                old.count(metrics);
-            }
+            boolean needed = old.hasClients();
+            old.count(metrics);
             if (needed) {
                 return true;
             }
@@ -136,12 +138,15 @@ final class ProxySupervisor implements AutoCloseable {
         try {
             if (session != null && !plan.equals(served) && session.change(plan)) {
                 session.follow(tasks);
-                served(plan, tasks);
+                served(plan);
             }
         } catch (IOException e) {
             lost(e);
         }
-        if (session != null && plan.equals(served) && !session.needsReload()) {
+        if (session != null
+                && plan.equals(served)
+                && !session.needsReload()
+                && !(session.wastesConnections() && isDue(nextStart + OPTIONAL_RELOAD_PAUSE.toNanos()))) {
             problem = "";
         } else if (isDue(nextStart)
                 && (silentSince == null || processes.current().isEmpty())) {
@@ -196,13 +201,13 @@ final class ProxySupervisor implements AutoCloseable {
             draining.add(session);
             session = null;
         }
-        served(plan, tasks);
+        served(plan);
         session = new ProxySession(processes.connect(), plan, false);
     }
 
-    private void served(ProxyPlan plan, ReadyTasks tasks) throws IOException {
+    private void served(ProxyPlan plan) throws IOException {
         served = plan;
-        metrics.services(plan.serviceNames(), tasks.stacks());
+        metrics.services(plan.services());
         files.save(plan.routes());
     }
 

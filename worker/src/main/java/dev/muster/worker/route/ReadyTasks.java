@@ -17,16 +17,15 @@ import java.util.stream.Collectors;
  *
  * @param addresses in the ingress network
  * @param healthy the services whose tasks are not just last resorts
- * @param stacks the names of the services' stacks
  */
-record ReadyTasks(Map<String, Set<String>> addresses, Set<String> healthy, Map<String, String> stacks) {
-    static final ReadyTasks NONE = new ReadyTasks(Map.of(), Set.of(), Map.of());
+record ReadyTasks(Map<String, Set<String>> addresses, Set<String> healthy) {
+    static final ReadyTasks NONE = new ReadyTasks(Map.of(), Set.of());
 
     static ReadyTasks in(OverlayTables tables) {
         var networks = new HashMap<>(tables.networks());
         networks.values().removeIf(network -> !network.getNetwork().getSpec().getIngress());
-        var ready = new ReadyTasks(new HashMap<>(), new HashSet<>(), new HashMap<>());
-        for (var ingress : NetworkTables.index(networks, List.of(), tables.endpoints(), tables.services())
+        var ready = new ReadyTasks(new HashMap<>(), new HashSet<>());
+        for (var ingress : NetworkTables.index(networks, List.of(), tables.endpoints(), List.of())
                 .byId()
                 .values()) {
             ServicePlan.serving(ingress)
@@ -38,7 +37,6 @@ record ReadyTasks(Map<String, Set<String>> addresses, Set<String> healthy, Map<S
                     ready.healthy.add(task.getServiceId());
                 }
             }
-            ingress.services().forEach((id, service) -> ready.stacks.put(id, service.getStack()));
         }
         return ready;
     }

@@ -1,5 +1,6 @@
 package dev.muster.worker.route;
 
+import dev.muster.api.Route;
 import dev.muster.api.RouteTraffic;
 import dev.muster.metrics.Families;
 import java.util.ArrayList;
@@ -11,19 +12,17 @@ import java.util.Map;
 final class RouteMetrics {
     private final Map<String, BackendCounts> totals = new HashMap<>();
     private final Map<String, BackendCounts> unreported = new HashMap<>();
-    private Map<String, String> names = Map.of();
-    private Map<String, String> stacks = Map.of();
+    private Map<String, Route> services = Map.of();
 
     /** Sets the services, and forgets all others. */
-    synchronized void services(Map<String, String> serviceNames, Map<String, String> stackNames) {
-        names = serviceNames;
-        stacks = stackNames;
-        totals.keySet().retainAll(names.keySet());
-        unreported.keySet().retainAll(names.keySet());
+    synchronized void services(Map<String, Route> routed) {
+        services = routed;
+        totals.keySet().retainAll(services.keySet());
+        unreported.keySet().retainAll(services.keySet());
     }
 
     synchronized void count(String serviceId, BackendCounts added) {
-        if (added.requests() > 0 && names.containsKey(serviceId)) {
+        if (added.requests() > 0 && services.containsKey(serviceId)) {
             totals.merge(
                     serviceId,
                     added,
@@ -56,9 +55,10 @@ final class RouteMetrics {
                 "Mean time until the head of the answer, of recent requests",
                 "stack",
                 "service");
-        names.forEach((id, name) -> {
+        services.forEach((id, route) -> {
             var counts = totals.getOrDefault(id, BackendCounts.NONE);
-            var stack = stacks.getOrDefault(id, "");
+            var stack = route.getStack();
+            var name = route.getServiceName();
             for (int i = 0; i < BackendCounts.CLASSES.size(); i++) {
                 requests.add(counts.byClass().get(i), stack, name, BackendCounts.CLASSES.get(i));
             }

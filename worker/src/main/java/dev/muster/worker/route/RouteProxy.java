@@ -237,7 +237,7 @@ public final class RouteProxy {
     }
 
     private void erase() {
-        metrics.services(Map.of(), Map.of());
+        metrics.services(Map.of());
         listening.accept(List.of());
         if (files.exist()) {
             new ProxyProcesses(files.directory()).killAll();

@@ -22,7 +22,6 @@ import java.util.Optional;
  * @param configs by id, likewise
  * @param networks by id, those that the task is attached to
  * @param defaultLogDriver the cluster's default, for tasks that name none
- * @param routedPorts the TCP ports to which its service's routes lead
  */
 public record AssignedTask(
         Task task,
@@ -30,25 +29,12 @@ public record AssignedTask(
         Map<String, Secret> secrets,
         Map<String, Config> configs,
         Map<String, NetworkAssignment> networks,
-        Driver defaultLogDriver,
-        List<Integer> routedPorts) {
+        Driver defaultLogDriver) {
 
     public AssignedTask {
         secrets = Map.copyOf(secrets);
         configs = Map.copyOf(configs);
         networks = Map.copyOf(networks);
-        routedPorts = List.copyOf(routedPorts);
-    }
-
-    /** A task without routes. */
-    public AssignedTask(
-            Task task,
-            Optional<ServiceRevision> revision,
-            Map<String, Secret> secrets,
-            Map<String, Config> configs,
-            Map<String, NetworkAssignment> networks,
-            Driver defaultLogDriver) {
-        this(task, revision, secrets, configs, networks, defaultLogDriver, List.of());
     }
 
     public String id() {

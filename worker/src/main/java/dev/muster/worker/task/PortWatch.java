@@ -2,6 +2,7 @@ package dev.muster.worker.task;
 
 import dev.muster.api.ContainerSpec;
 import dev.muster.api.Listening;
+import dev.muster.api.ServiceRevision;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
 import dev.muster.worker.health.HealthCheck;
@@ -9,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** Polls on its own thread whether a task without a health check has opened its ports. Started at most once. */
+/** Polls on its own thread whether a task has opened its ports. Started at most once. */
 final class PortWatch implements AutoCloseable {
     /** Most programs open their ports within this time, so polling is frequent until then. */
     private static final Duration EARLY = Duration.ofSeconds(3);
@@ -37,14 +38,19 @@ final class PortWatch implements AutoCloseable {
         var published = assigned.revision()
                 .map(revision -> revision.getEndpoint().getPortsList())
                 .orElse(List.of());
-        var expected = ExpectedPorts.of(
+        var own = ExpectedPorts.of(
                 published,
                 assigned.task().getNetworksCount() == 0
                         ? List.of()
                         : node.directories().exposedPorts(assigned.id()));
-        if (started
-                || (expected.ports().isEmpty() && assigned.routedPorts().isEmpty())
-                || HealthCheck.of(spec.getHealthcheck()).isPresent()) {
+        // A health check speaks for the task's own ports, but cannot know whether a route names the right one.
+        var expected = (HealthCheck.of(spec.getHealthcheck()).isPresent()
+                        ? ExpectedPorts.of(List.of(), List.of())
+                        : own)
+                .withRouted(assigned.revision()
+                        .map(ServiceRevision::getRoutePortsList)
+                        .orElse(List.of()));
+        if (started || expected.ports().isEmpty()) {
             return;
         }
         started = true;
@@ -65,9 +71,7 @@ final class PortWatch implements AutoCloseable {
         }
     }
 
-    private void check(ExpectedPorts fixed, Duration age) {
-        // Routes change while the task runs.
-        var expected = fixed.withRouted(progress.assigned().routedPorts());
+    private void check(ExpectedPorts expected, Duration age) {
         var task = progress.assigned().task();
         var missing = expected.missing(protocol -> node.networks().openPorts(task.getId(), protocol));
         boolean late = age.toSeconds() >= Math.max(TaskStates.LISTEN_WITHIN_SECONDS, task.getListenWithinSeconds());

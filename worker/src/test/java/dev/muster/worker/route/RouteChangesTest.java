@@ -140,9 +140,12 @@ class RouteChangesTest {
 
     @Test
     void connectionsOutliveAReloadAndFollowTheTasks() throws Exception {
+        lab.add(lab.route("b.test", "web").setTls(Route.Tls.AUTO));
+        lab.certify("b.test");
         lab.reload();
         try (var webSocket = lab.connect("127.0.0.1");
-                var idle = lab.connect("127.0.0.1")) {
+                var idle = lab.connect("127.0.0.9");
+                var idleTls = lab.connectTls("b.test")) {
             var answer = ProxyLab.send(
                     webSocket,
                     "GET",
@@ -152,12 +155,16 @@ class RouteChangesTest {
                     "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==");
             assertThat(answer.status()).isEqualTo(101);
             ProxyLab.send(idle, "GET", "a.test/");
+            ProxyLab.send(idleTls, "GET", "b.test/");
             lab.reload();
             lab.task(3, "web");
             lab.tasks.remove(2);
             lab.assign();
 
-            assertThat(ProxyLab.send(idle, "POST", "a.test/").outcome()).isEqualTo("task 3");
+            var late = ProxyLab.send(idle, "POST", "a.test/");
+            assertThat(late.outcome()).isEqualTo("task 3");
+            assertThat(late.body()).containsOnlyOnce("x-forwarded-for: 127.0.0.9");
+            assertThat(ProxyLab.send(idleTls, "GET", "b.test/").body()).contains("x-forwarded-proto: https");
             byte[] frame = {(byte) 0x81, (byte) 0x81, 0, 0, 0, 0, 'a'};
             webSocket.getOutputStream().write(frame);
             assertThat(webSocket.getInputStream().readNBytes(frame.length)).isEqualTo(frame);

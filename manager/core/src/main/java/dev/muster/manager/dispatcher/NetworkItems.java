@@ -10,7 +10,6 @@ import dev.muster.api.NetworkService;
 import dev.muster.api.Node;
 import dev.muster.api.NodeState;
 import dev.muster.api.PublishMode;
-import dev.muster.api.Route;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceRevision;
 import dev.muster.api.Task;
@@ -180,12 +179,6 @@ final class NetworkItems {
                     var _ = port.getHostIp().isEmpty() ? item.addPorts(port) : item.addAddressedPorts(port);
                 }
             }
-            item.addAllRoutedPorts(state.routes().ofService(serviceId).stream()
-                    .filter(route -> route.getRedirect().isEmpty())
-                    .map(Route::getPort)
-                    .distinct()
-                    .sorted()
-                    .toList());
         }
         return Optional.of(Assignment.newBuilder().setService(item).build());
     }

@@ -6,6 +6,7 @@ import dev.muster.api.Cluster;
 import dev.muster.api.Kind;
 import dev.muster.api.Route;
 import dev.muster.api.Service;
+import dev.muster.stack.convert.Namespace;
 import dev.muster.stack.label.RouteLabels;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,7 @@ public final class RouteIndex {
                 .map(route -> route.toBuilder()
                         .setServiceId(id)
                         .setServiceName(source.getName())
+                        .setStack(source.getLabelsOrDefault(Namespace.LABEL, ""))
                         .build())
                 .toList();
         if (routes.equals(ofService(id))) {
