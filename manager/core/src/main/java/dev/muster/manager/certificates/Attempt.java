@@ -30,7 +30,7 @@ import java.util.Optional;
 final class Attempt {
     private static final System.Logger LOG = System.getLogger(Attempt.class.getName());
 
-    /** RFC 9773 suggests these three. */
+    /** Unless the authority names another one, within the limits below. */
     private static final Duration ADVICE_INTERVAL = Duration.ofHours(6);
 
     private static final Duration MIN_ADVICE_INTERVAL = Duration.ofMinutes(1);
@@ -84,7 +84,7 @@ final class Attempt {
         } catch (OrderFailure e) {
             failed(e);
         } catch (InterruptedException _) {
-            failed(new OrderFailure(OrderFailure.Kind.TEMPORARY, "the authority did not finish the order in time"));
+            failed(new OrderFailure(OrderFailure.Kind.TEMPORARY, "the order did not finish in time"));
         }
     }
 

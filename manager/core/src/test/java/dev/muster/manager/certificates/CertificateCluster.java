@@ -43,7 +43,7 @@ import java.util.function.UnaryOperator;
 final class CertificateCluster implements AutoCloseable {
     final LocalLog log = new LocalLog(new ClusterStates());
     Outbound outbound = Outbound.DIRECT;
-    ChallengeCheck check = new ChallengeCheck(_ -> List.of(), 0);
+    ChallengeCheck check = new ChallengeCheck(_ -> List.of(), 0, Duration.ZERO);
     UnaryOperator<Proposer> proposers = UnaryOperator.identity();
     boolean acknowledges = true;
 

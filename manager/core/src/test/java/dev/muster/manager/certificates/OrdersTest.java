@@ -66,7 +66,7 @@ class OrdersTest {
     void route() throws IOException {
         earlierOrders = orders();
         pebble.serve(".well-known", this::answerChallenge);
-        cluster.check = new ChallengeCheck(_ -> List.of(Pebble.LOOPBACK), pebble.webPort());
+        cluster.check = new ChallengeCheck(_ -> List.of(Pebble.LOOPBACK), pebble.webPort(), ofMinutes(1));
         cluster.routes(SHOP);
     }
 
@@ -164,7 +164,7 @@ class OrdersTest {
     void getsALongNameThatOnlyTheAuthorityReaches() throws Exception {
         var host = "a".repeat(63) + ".example.com";
         cluster.routes(host);
-        cluster.check = new ChallengeCheck(_ -> List.of(), 0);
+        cluster.check = new ChallengeCheck(_ -> List.of(), 0, Duration.ZERO);
         cluster.settle();
         assertIssued(host, 1);
     }
@@ -196,7 +196,8 @@ class OrdersTest {
                     }
                     return List.of(Pebble.LOOPBACK);
                 },
-                pebble.webPort());
+                pebble.webPort(),
+                ofMinutes(1));
         cluster.routes("hangs.example.com", SHOP);
         cluster.runUntil(() -> cluster.acme(SHOP).hasExpiresAt());
         assertIssued(SHOP, 1);
