@@ -75,7 +75,7 @@ public record ClusterHealth(
                         .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS),
                 model.services().stream()
                         .filter(health -> health.desired() > 0
-                                && (health.running() == 0 || health.mark().isTrouble()))
+                                && (health.running() == 0 || (health.mark().isTrouble() && !health.isRouteTrouble())))
                         .filter(health -> !ports(state, health).isEmpty())
                         .filter(health ->
                                 health.running() == 0 || health.mark() == Mark.BAD || nothingListens(state, health))
@@ -86,7 +86,7 @@ public record ClusterHealth(
 
     /** A service that restarts over and over counts also in the moments in which its tasks run. */
     private static boolean lacks(ServiceHealth service) {
-        return service.isShort() || service.mark() == Mark.BAD;
+        return !service.isRouteTrouble() && (service.isShort() || service.mark() == Mark.BAD);
     }
 
     private static List<PortConfig> ports(ClusterState state, ServiceHealth service) {

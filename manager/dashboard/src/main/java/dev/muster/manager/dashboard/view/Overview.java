@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The overview page: whether everything is in the desired state and, if not, where the problems are. Pure.
@@ -53,7 +54,8 @@ public record Overview(
     public static Overview of(PageModel model, Query query) {
         ClusterState state = model.state();
         List<Problem> storage = StorageProblems.of(model);
-        List<Problem> problems = problems(model, storage);
+        List<Problem> routes = routes(model);
+        List<Problem> problems = problems(model, storage, routes);
         var grouping = new Grouping(query.text("group"));
         boolean small =
                 state.nodes().size() <= TaskGrid.MAX_NODES && grouping.by().isEmpty();
@@ -69,7 +71,8 @@ public record Overview(
             unknown.add("group=" + grouping.by());
         }
         String highlighted = query.text("service");
-        Summary summary = StorageProblems.added(ClusterHealth.of(model).summary(), storage);
+        Summary summary = StorageProblems.added(ClusterHealth.of(model).summary(), storage)
+                .with(routes, RouteHealth.SEVERAL);
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
                 || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);
@@ -96,9 +99,22 @@ public record Overview(
                 model.services().isEmpty());
     }
 
-    private static List<Problem> problems(PageModel model, List<Problem> storage) {
+    /** The problems of routes, unless their service is already listed for a route. */
+    private static List<Problem> routes(PageModel model) {
+        Set<String> listed = model.services().stream()
+                .filter(ServiceHealth::isRouteTrouble)
+                .map(ServiceHealth::id)
+                .collect(Collectors.toSet());
+        return RouteHealth.problems(
+                model.routes().stream()
+                        .filter(one -> !listed.contains(one.route().getServiceId())),
+                model.now());
+    }
+
+    private static List<Problem> problems(PageModel model, List<Problem> storage, List<Problem> routes) {
         List<Problem> problems = new ArrayList<>(nodes(model));
         problems.addAll(storage);
+        problems.addAll(routes);
         model.services().stream()
                 .filter(service -> service.mark().isTrouble())
                 .sorted(Comparator.comparing(ServiceHealth::since))
