@@ -33,12 +33,12 @@
         <td class="nowrap" data-label="Tasks">@if(row.route().getRedirect().isEmpty())
           ${status.getReadyTasks()} of ${status.getDesiredTasks()} ready
         @endif</td>
-        <td data-label="Certificate">${status.getCertificate()}</td>
+        <td class="nowrap" data-label="Certificate">${row.certificate()}</td>
       </tr>
       @if(!row.reason().isEmpty())
         <tr class="former">
           <td></td>
-          <td colspan="4" class="wide">${row.reason()}</td>
+          <td colspan="4" class="wide"><p>${row.reason()}</p></td>
         </tr>
       @endif
     @endfor

@@ -17,7 +17,7 @@
     @else
       @template.heading(title = "Routes", note = "trouble first")
       <div class="stack">
-        @template.filter(filter = view.routes().filter(), what = "address, service, problem")
+        @template.filter(filter = view.routes().filter(), what = "address, service")
         @if(!view.routes().rows().isEmpty())
           @template.routeTable(routes = view.routes().rows())
         @endif
@@ -48,7 +48,7 @@
     </section>
   @endif
   <section class="section">
-    @template.heading(title = "Settings", note = "muster swarm update changes them.")
+    @template.heading(title = "Settings", note = "of muster swarm update")
     @template.facts(facts = view.settings())
   </section>
 `)

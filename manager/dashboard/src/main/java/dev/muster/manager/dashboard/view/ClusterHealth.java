@@ -39,6 +39,7 @@ public record ClusterHealth(
         Optional<Summary> unsettled,
         boolean publishes,
         List<String> unserved,
+        List<RouteHealth> routes,
         FailureTolerance tolerance) {
 
     public record Lacking(String name, long running, long desired) {}
@@ -81,6 +82,7 @@ public record ClusterHealth(
                                 health.running() == 0 || health.mark() == Mark.BAD || nothingListens(state, health))
                         .map(ServiceHealth::name)
                         .toList(),
+                model.routes(),
                 FailureTolerance.of(state));
     }
 
@@ -137,7 +139,11 @@ public record ClusterHealth(
         return new Summary(
                 down.isEmpty() && !lost ? Mark.WARN : Mark.BAD,
                 Words.list(parts) + ".",
-                more(apart ? Words.sentence(others) : "", portsText(), down.isEmpty() ? "" : tolerance.text(true)),
+                more(
+                        apart ? Words.sentence(others) : "",
+                        routesText(),
+                        portsText(),
+                        down.isEmpty() ? "" : tolerance.text(true)),
                 Words.count(problems, "problem", "problems"));
     }
 
@@ -181,6 +187,19 @@ public record ClusterHealth(
             parts.add(Words.count(unhealthy.size(), "service needs attention", "services need attention"));
         }
         return Words.list(parts);
+    }
+
+    private String routesText() {
+        List<String> broken = routes.stream()
+                .filter(route -> route.mark() == Mark.BAD)
+                .map(RouteHealth::address)
+                .toList();
+        if (!broken.isEmpty()) {
+            return broken.size() == 1 ? broken.getFirst() + " does not work." : broken.size() + " routes do not work.";
+        }
+        boolean work = !routes.isEmpty()
+                && routes.stream().allMatch(route -> route.status().getWorks());
+        return work && failing.isEmpty() ? "Every route still works." : "";
     }
 
     private String portsText() {

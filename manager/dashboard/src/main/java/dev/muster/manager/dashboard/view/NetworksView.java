@@ -103,7 +103,7 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
 
     static String kind(Network network) {
         return network.getSpec().getIngress()
-                ? "published ports"
+                ? "published ports, routes"
                 : Stream.of(
                                 NetworkDriver.MACVLAN.drives(network.getSpec()) ? "macvlan" : "",
                                 network.getSpec().getInternal() ? "internal" : "",

@@ -71,8 +71,10 @@ public record Overview(
             unknown.add("group=" + grouping.by());
         }
         String highlighted = query.text("service");
-        Summary summary = StorageProblems.added(ClusterHealth.of(model).summary(), storage)
-                .with(routes, RouteHealth.SEVERAL);
+        Summary cluster = ClusterHealth.of(model).summary();
+        // The summary of a cluster in trouble already says whether its routes work.
+        Summary summary = StorageProblems.added(
+                cluster.mark().isTrouble() ? cluster : cluster.with(routes, RouteHealth.SEVERAL), storage);
         // A service that restarts over and over is down, although some of its tasks run at times.
         boolean bad = problems.stream().anyMatch(problem -> problem.mark() == Mark.BAD)
                 || model.services().stream().anyMatch(service -> service.mark() == Mark.BAD);

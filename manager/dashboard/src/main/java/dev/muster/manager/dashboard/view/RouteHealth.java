@@ -122,6 +122,11 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
         return String.join("; ", status.getProblemsList());
     }
 
+    /** The state of its certificate, without the cause, which {@link #reason} has. */
+    public String certificate() {
+        return status.getCertificate().split(":", 2)[0];
+    }
+
     /** What the route does with a request: {@code port 80, weight 5}. */
     public String target() {
         return route().getRedirect().isEmpty()

@@ -72,9 +72,11 @@ public record RoutesView(
         }
         RouteHealth worst = others.getFirst();
         long troubled = others.stream().filter(one -> one.mark().isTrouble()).count();
+        long asBad = others.stream().filter(one -> one.mark() == worst.mark()).count();
+        String several = asBad + (worst.mark() == Mark.BAD ? " routes do not work." : " routes need attention.");
         return new Summary(
                 worst.mark(),
-                troubled > 1 ? troubled + " routes need attention." : worst.address() + " " + worst.predicate() + ".",
+                troubled > 0 && asBad > 1 ? several : worst.address() + " " + worst.predicate() + ".",
                 routes.size() == 1
                         ? ""
                         : working + " of " + routes.size() + (working == 1 ? " routes works." : " routes work."),

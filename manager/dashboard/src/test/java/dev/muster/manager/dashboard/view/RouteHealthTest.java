@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.muster.api.HostCertificate;
 import dev.muster.api.Listening;
+import dev.muster.api.Network;
 import dev.muster.api.ServiceTraffic;
 import dev.muster.manager.simulation.Simulation;
 import dev.muster.manager.simulation.Specs;
@@ -81,6 +82,7 @@ class RouteHealthTest {
         assertThat(marks()).containsOnly(Mark.BAD);
         var overview = Overview.of(model(), ALL);
         assertThat(overview.summary().sentence()).isEqualTo("web needs attention.");
+        assertThat(overview.summary().more()).isEqualTo("a.test does not work.");
         assertThat(overview.problems())
                 .map(Problem::reason)
                 .containsExactly("a.test does not work: node1: install haproxy.");
@@ -98,6 +100,7 @@ class RouteHealthTest {
                 .build());
         assertThat(marks()).containsOnly(Mark.WARN);
         assertThat(service().summary().more()).contains("a.test", "refused");
+        assertThat(Overview.of(model(), ALL).summary().more()).isEqualTo("Every route still works.");
     }
 
     @Test
@@ -115,6 +118,18 @@ class RouteHealthTest {
         changed.getSpecBuilder().getRoutesBuilder().setDashboard("admin.test");
         cluster.replace(changed.build());
         assertThat(Overview.of(model(), ALL).summary().sentence()).isEqualTo("admin.test does not work.");
+    }
+
+    @Test
+    void aRoutedServiceUsesTheIngressNetwork() {
+        var redirect = Specs.replicated("old", 1);
+        redirect.getAnnotationsBuilder().putLabels("muster.route", "b.test,redirect=a.test");
+        cluster.create(redirect);
+        var ingress = Network.newBuilder();
+        ingress.getSpecBuilder().setIngress(true);
+        assertThat(model().routes()).hasSize(2);
+        assertThat(NetworksView.users(cluster.state(), ingress.build()).services())
+                .containsExactly("web");
     }
 
     @Test
