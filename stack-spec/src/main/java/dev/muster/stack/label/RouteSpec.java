@@ -89,7 +89,8 @@ public final class RouteSpec {
         }
         try {
             return LetterCase.lower(IDN.toASCII(host)).replaceFirst("[.]\\z", "");
-        } catch (IllegalArgumentException e) {
+        } catch (RuntimeException e) {
+            // For a very long name, the JDK throws no more specific type.
             return "";
         }
     }

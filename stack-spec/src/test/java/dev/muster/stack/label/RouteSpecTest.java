@@ -80,6 +80,11 @@ class RouteSpecTest {
     }
 
     @Test
+    void aVeryLongInternationalNameIsRefused() {
+        assertThatThrownBy(() -> RouteSpec.parse("ü".repeat(2000))).isInstanceOf(SyntaxFailure.class);
+    }
+
+    @Test
     void noAcceptedRouteHasACharacterThatAConfigurationCouldMisread() {
         var random = new Random(31);
         var odd = " \t\r\n\0\"'\\#$%{}[]()&;,=/.*-_a9é＃／。\u2028";
