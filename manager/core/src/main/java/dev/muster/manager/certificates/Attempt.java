@@ -13,6 +13,7 @@ import dev.muster.pki.NodeKeys;
 import dev.muster.pki.Pem;
 import dev.muster.pki.PkiFailure;
 import dev.muster.pki.RouteCertificates;
+import dev.muster.stack.grammar.SyntaxFailure;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
@@ -119,6 +120,8 @@ final class Attempt {
             progress(Outcomes.begun(certificate, newOrder(), now()));
             issued(lego.order(
                     variables, accountKey, certificate.getOrder().getRequest().toByteArray()));
+        } catch (SyntaxFailure e) {
+            throw new OrderFailure(OrderFailure.Kind.TEMPORARY, "the secret of --acme-dns-secret: " + e.getMessage());
         } catch (IOException | PkiFailure e) {
             throw new OrderFailure(OrderFailure.Kind.REFUSED, "lego cannot be used: " + e);
         }

@@ -2,6 +2,7 @@ package dev.muster.manager.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.manager.route.RouteSecrets;
 import dev.muster.pki.Pem;
 import java.io.IOException;
 import java.net.URI;
@@ -71,11 +72,7 @@ final class Lego implements AutoCloseable {
             throw new OrderFailure(
                     OrderFailure.Kind.TEMPORARY, "lego ended with status " + help.code() + ": " + help.lastMessage());
         }
-        return new DnsVariables(
-                settings.dnsSecret()
-                        .map(secret -> secret.getSpec().getData().toStringUtf8())
-                        .orElse(""),
-                help.output());
+        return new DnsVariables(settings.dnsSecret().map(RouteSecrets::text).orElse(""), help.output());
     }
 
     /** @param request in DER */

@@ -166,7 +166,8 @@ public final class RouteSecrets {
         return text(secret).replace("-----BEGIN", "\n-----BEGIN").getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String text(Secret secret) {
+    /** Throws {@link SyntaxFailure} if the secret is no plain text. */
+    public static String text(Secret secret) {
         if (secret.getSpec().hasTemplating()) {
             throw new SyntaxFailure("a route cannot use a template");
         }

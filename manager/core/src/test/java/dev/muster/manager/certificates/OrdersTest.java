@@ -295,7 +295,7 @@ class OrdersTest {
 
     private void useDns(String endpoint) {
         cluster.secret("dns", """
-                HTTPREQ_ENDPOINT=%s
+                \uFEFFHTTPREQ_ENDPOINT=%s
                 HTTPREQ_PASSWORD=hunter2
                 HTTPREQ_POLLING_INTERVAL=0
                 LEGO_DNS_RESOLVERS=%s
