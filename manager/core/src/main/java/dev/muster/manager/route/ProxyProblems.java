@@ -2,12 +2,14 @@ package dev.muster.manager.route;
 
 import dev.muster.api.IngressLabel;
 import dev.muster.api.Node;
+import dev.muster.api.Service;
 import dev.muster.api.ShownText;
 import dev.muster.manager.state.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,11 +23,15 @@ final class ProxyProblems {
     /** The names of the nodes, by virtual host and problem. */
     private final Map<String, SortedMap<String, List<String>>> nodes = new HashMap<>();
 
-    private final boolean anyNode;
+    /** What keeps all nodes from serving. */
+    private final Optional<String> ofCluster;
 
     ProxyProblems(ClusterState state) {
         var chosen = RouteNodes.chosen(state);
-        anyNode = !chosen.isEmpty();
+        ofCluster = chosen.isEmpty()
+                ? Optional.of(
+                        "no node serves routes: check --route-constraint and the nodes' label " + IngressLabel.KEY)
+                : takenPort(state);
         for (var node : chosen) {
             var proxy = node.getDescription().getProxy();
             if (!RouteNodes.knowsRoutes(node)) {
@@ -39,6 +45,19 @@ final class ProxyProblems {
         }
     }
 
+    /** An automatic rollback can bring such a port back. */
+    private static Optional<String> takenPort(ClusterState state) {
+        var settings = RouteNodes.settings(state);
+        return state.services().values().stream()
+                .filter(service -> !service.getPendingDelete())
+                .map(Service::getSpec)
+                .flatMap(spec -> RouteConflicts.publishedPort(settings, spec)
+                        .map(port -> "service " + spec.getAnnotations().getName() + " publishes port " + port
+                                + " and gets its requests")
+                        .stream())
+                .findFirst();
+    }
+
     private void add(String host, String problem, Node node) {
         nodes.computeIfAbsent(host, _ -> new TreeMap<>())
                 .computeIfAbsent(problem, _ -> new ArrayList<>())
@@ -46,8 +65,8 @@ final class ProxyProblems {
     }
 
     List<String> of(String host) {
-        if (!anyNode) {
-            return List.of("no node serves routes: check --route-constraint and the nodes' label " + IngressLabel.KEY);
+        if (ofCluster.isPresent()) {
+            return List.of(ofCluster.get());
         }
         return Stream.of(ALL_HOSTS, host)
                 .flatMap(key -> Stream.ofNullable(nodes.get(key)))

@@ -1,13 +1,17 @@
 package dev.muster.manager.route;
 
 import dev.muster.api.LetterCase;
+import dev.muster.api.PortConfig;
+import dev.muster.api.PortProtocol;
 import dev.muster.api.Route;
+import dev.muster.api.RouteSettings;
+import dev.muster.api.ServiceSpec;
 import dev.muster.manager.state.RouteIndex;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Why a route cannot stand beside another one of the same host. Pure. */
+/** Why a route cannot stand beside another one of the same host, or beside a published port. Pure. */
 public final class RouteConflicts {
     private RouteConflicts() {}
 
@@ -42,6 +46,15 @@ public final class RouteConflicts {
                 ? Optional.empty()
                 : Optional.of(route.getHost() + " has tls=" + tls(other) + " in " + owner(other)
                         + ": give all routes of a host the same tls");
+    }
+
+    /** The port of the routes that the service publishes, if any. */
+    public static Optional<Integer> publishedPort(RouteSettings settings, ServiceSpec service) {
+        return service.getEndpoint().getPortsList().stream()
+                .filter(port -> port.getProtocol() == PortProtocol.PROTOCOL_TCP)
+                .map(PortConfig::getPublishedPort)
+                .filter(port -> port == settings.getHttpPort() || port == settings.getHttpsPort())
+                .findFirst();
     }
 
     public static String owner(Route route) {

@@ -17,6 +17,7 @@ import dev.muster.manager.state.ClusterState;
 import dev.muster.manager.state.Counts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -183,7 +184,10 @@ public final class RouteStatuses {
         return time.isNegative() ? "now" : "in " + LetterCase.lower(RoughDuration.words(time));
     }
 
+    /** The first reason why it does not work comes before any warnings. */
     private static void fail(RouteStatus.Builder status, String problem) {
-        status.setWorks(false).addProblems(problem);
+        var problems = new ArrayList<>(status.getProblemsList());
+        problems.add(status.getWorks() ? 0 : problems.size(), problem);
+        status.setWorks(false).clearProblems().addAllProblems(problems);
     }
 }

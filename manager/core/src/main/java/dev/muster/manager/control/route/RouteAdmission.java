@@ -138,8 +138,8 @@ public final class RouteAdmission {
         added.ifPresent(route -> Stream.concat(written.stream(), RoutePorts.services(state, replaced))
                 .forEach(service -> RoutePorts.requireFree(settings, route, service)));
         for (var spec : written) {
-            if (RoutePorts.published(settings, spec).isPresent()
-                    && RoutePorts.published(settings, stored(spec)).isEmpty()) {
+            if (RouteConflicts.publishedPort(settings, spec).isPresent()
+                    && RouteConflicts.publishedPort(settings, stored(spec)).isEmpty()) {
                 Stream.concat(
                                 writtenByHost.values().stream().flatMap(List::stream),
                                 state.routes().all().filter(this::stays))

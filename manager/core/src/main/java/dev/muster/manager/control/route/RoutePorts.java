@@ -1,7 +1,5 @@
 package dev.muster.manager.control.route;
 
-import dev.muster.api.PortConfig;
-import dev.muster.api.PortProtocol;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSettings;
 import dev.muster.api.Service;
@@ -9,7 +7,6 @@ import dev.muster.api.ServiceSpec;
 import dev.muster.manager.control.request.ControlFailure;
 import dev.muster.manager.route.RouteConflicts;
 import dev.muster.manager.state.ClusterState;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,17 +14,8 @@ import java.util.stream.Stream;
 final class RoutePorts {
     private RoutePorts() {}
 
-    /** The port of the routes that the service publishes, if any. */
-    static Optional<Integer> published(RouteSettings settings, ServiceSpec service) {
-        return service.getEndpoint().getPortsList().stream()
-                .filter(port -> port.getProtocol() == PortProtocol.PROTOCOL_TCP)
-                .map(PortConfig::getPublishedPort)
-                .filter(port -> port == settings.getHttpPort() || port == settings.getHttpsPort())
-                .findFirst();
-    }
-
     static void requireFree(RouteSettings settings, Route route, ServiceSpec service) {
-        published(settings, service).ifPresent(port -> {
+        RouteConflicts.publishedPort(settings, service).ifPresent(port -> {
             throw ControlFailure.invalid("port " + port + " cannot be both published by service "
                     + service.getAnnotations().getName() + " and used for the route " + RouteConflicts.address(route)
                     + " of " + RouteConflicts.owner(route) + ": replace the published port with a route,"

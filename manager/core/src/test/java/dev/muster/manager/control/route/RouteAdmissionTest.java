@@ -127,6 +127,30 @@ class RouteAdmissionTest {
     }
 
     @Test
+    void oneDeployGoesBackFromTheLastRouteToAPublishedPort() {
+        deploy(spec("s_web", "a.example"));
+        routes.describe(ControlFixture.WORKER, node -> node.addTcpPorts(80));
+
+        deploy(publishing("s_web", 80));
+
+        assertThat(cluster.state().routes().hosts()).isEmpty();
+    }
+
+    @Test
+    void aRouteSaysThatARollbackHasTakenItsPort() {
+        deploy(publishing("s_web", 80));
+        deploy(spec("s_web"));
+        routes.put("web", "a.example,tls=off,redirect=b.example");
+
+        var failed = cluster.state().serviceNamed("s_web").orElseThrow();
+        cluster.change(changes -> changes.update(
+                SpecChange.abandoned(failed, "failed").orElseThrow().service()));
+
+        assertThat(routes.status("web").getProblemsList())
+                .containsExactly("service s_web publishes port 80 and gets its requests");
+    }
+
+    @Test
     void anUpdateByAClientThatKnowsNoRoutesKeepsTheirSettings() {
         routes.settings(RouteSettings.newBuilder().addTrustedProxies("10.0.0.9"));
 
