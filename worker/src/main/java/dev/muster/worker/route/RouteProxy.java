@@ -36,9 +36,11 @@ public final class RouteProxy {
     private static final Duration ACKNOWLEDGEMENT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
 
     private final ProxyFiles files;
     private final Supplier<ProxyHost> host;
+    private final Duration acknowledgementTimeout;
     private final Supplier<Set<String>> silentHosts;
     private final Consumer<List<Integer>> listening;
     private final LongSupplier nanos;
@@ -61,17 +63,19 @@ public final class RouteProxy {
      */
     public RouteProxy(
             Path directory, Supplier<Set<String>> silentHosts, Consumer<List<Integer>> listening, LongSupplier nanos) {
-        this(directory, ProxyHost::read, silentHosts, listening, nanos);
+        this(directory, ProxyHost::read, ACKNOWLEDGEMENT_TIMEOUT, silentHosts, listening, nanos);
     }
 
     RouteProxy(
             Path directory,
             Supplier<ProxyHost> host,
+            Duration acknowledgementTimeout,
             Supplier<Set<String>> silentHosts,
             Consumer<List<Integer>> listening,
             LongSupplier nanos) {
         this.files = new ProxyFiles(directory.toAbsolutePath());
         this.host = host;
+        this.acknowledgementTimeout = acknowledgementTimeout;
         this.silentHosts = silentHosts;
         this.listening = listening;
         this.nanos = nanos;
@@ -110,7 +114,7 @@ public final class RouteProxy {
                 Thread.ofPlatform().daemon().name("route-proxy").start(this::run);
             }
             if (working && status.map(ProxyStatus::getRunning).orElse(true)) {
-                CompletableFuture.delayedExecutor(ACKNOWLEDGEMENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                CompletableFuture.delayedExecutor(acknowledgementTimeout.toMillis(), TimeUnit.MILLISECONDS)
                         .execute(() -> acknowledge(number));
             } else {
                 acknowledge(number);
@@ -140,7 +144,7 @@ public final class RouteProxy {
                 publish(ProxyStatus.newBuilder()
                         .setProblem("an internal error: see the log of musterd")
                         .build());
-                LockSupport.parkNanos(ACKNOWLEDGEMENT_TIMEOUT.toNanos());
+                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
             }
         } while (goesOn());
     }

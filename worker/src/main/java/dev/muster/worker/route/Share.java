@@ -9,6 +9,9 @@ record Share(Backend backend, int weight) {
      * a number below the total, and goes to the first backend with a higher limit.
      */
     static String text(List<Share> all, ReadyTasks tasks) {
+        if (all.size() == 1 && all.getFirst().weight > 0) {
+            return all.getFirst().backend.name();
+        }
         var weighted = all.stream().filter(share -> share.weight > 0).toList();
         var ready = weighted.stream()
                 .filter(share -> tasks.healthy().contains(share.backend.serviceId()))

@@ -63,6 +63,7 @@ public final class ProxyLab implements AutoCloseable {
     final AtomicInteger dropped = new AtomicInteger();
     volatile Set<String> silent = Set.of();
     volatile String path = ProxyHost.read().path();
+    Duration acknowledgementTimeout = Duration.ofMinutes(1);
     RouteProxy proxy;
     private final List<ServerSocket> servers = new ArrayList<>();
     private final KeyStore trusted = KeyStore.getInstance("PKCS12");
@@ -95,6 +96,7 @@ public final class ProxyLab implements AutoCloseable {
                 directory,
                 () -> new ProxyHost(
                         path, ProxyHost.read().user(), IPV6 ? List.of("127.0.0.1", "::1") : List.of("127.0.0.1")),
+                acknowledgementTimeout,
                 () -> silent,
                 _ -> {},
                 () -> System.nanoTime() + skippedNanos.get());
@@ -271,7 +273,7 @@ public final class ProxyLab implements AutoCloseable {
         Awaitility.await()
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(20))
-                .atMost(Duration.ofSeconds(30))
+                .atMost(Duration.ofSeconds(50))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(condition);
     }

@@ -53,7 +53,7 @@ class RouteChangesTest {
         }
         try (var socket = lab.connect("127.0.0.1")) {
             // A task that came through the socket keeps its connections too.
-            lab.await(() -> lab.get("a.test/")
+            lab.await(() -> ProxyLab.send(socket, "GET", "a.test/")
                     .header("peer")
                     .equals(ProxyLab.send(socket, "GET", "a.test/").header("peer")));
         }
@@ -64,6 +64,23 @@ class RouteChangesTest {
         lab.silent = Set.of("127.0.1.2", "127.0.1.3");
         awaitOnly("a.test/", "task 2", "task 3");
         assertThat(lab.pid()).isEqualTo(pid);
+    }
+
+    @Test
+    void onlyHaproxy2IsReloadedForANewHttp2Task() throws Exception {
+        lab.add(lab.route("g.test", "grpc").setH2C(true));
+        lab.reload();
+        long pid = lab.pid();
+        boolean old;
+        try (var socket = lab.processes().connect()) {
+            old = socket.info("Version").startsWith("2.");
+        }
+        lab.skip(Duration.ofMinutes(1));
+        lab.endpoint(3, "grpc");
+        lab.assign();
+        // The second acknowledgement comes after the whole pass of the first.
+        lab.assign();
+        assertThat(lab.pid() != pid).isEqualTo(old);
     }
 
     private void awaitOnly(String address, String... outcomes) {

@@ -121,11 +121,16 @@ class RouteProcessTest {
     @Test
     @Tag("long")
     void aFrozenProcessHoldsUpNoAcknowledgementAndIsReplaced() throws Exception {
+        lab.acknowledgementTimeout = Duration.ofMillis(100);
+        lab.proxy = lab.newProxy();
         lab.reload();
         long pid = lab.pid();
         new ProcessBuilder("kill", "-STOP", "" + pid).start().waitFor();
         lab.task(3, "web");
         lab.assign();
+        assertThat(lab.status().getRunning())
+                .as("acknowledged before the socket's time limit")
+                .isTrue();
         lab.await(() -> !lab.status().getRunning());
         lab.skip(Duration.ofMinutes(1));
         lab.await(() -> lab.status().getRunning());
