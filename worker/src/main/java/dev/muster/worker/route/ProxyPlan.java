@@ -1,15 +1,12 @@
 package dev.muster.worker.route;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.api.Ids;
 import dev.muster.api.Route;
 import dev.muster.api.RouteSyntax;
 import dev.muster.api.VirtualHost;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,10 +138,6 @@ final class ProxyPlan {
     }
 
     static String digest(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, 12);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Ids.hash(text).substring(0, 24);
     }
 }
