@@ -268,6 +268,7 @@ class RoutesIT {
 
     private void awaitAllNodes() {
         Eventually.within(SOON, () -> {
+            assertThat(swarm.leader(1)).isIn(MANAGERS);
             assertThat(swarm.managers(1)).isEqualTo(MANAGERS);
             assertThat(swarm.nodes(1)).allMatch(node -> node.contains(" Ready"));
         });
