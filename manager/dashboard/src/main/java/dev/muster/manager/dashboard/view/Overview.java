@@ -9,6 +9,7 @@ import dev.muster.manager.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -101,16 +102,22 @@ public record Overview(
                 model.services().isEmpty());
     }
 
-    /** The problems of routes, unless their service is already listed for a route. */
+    /** The problems of routes, except those that a service's problem covers: its worst route, or its missing tasks. */
     private static List<Problem> routes(PageModel model) {
-        Set<String> listed = model.services().stream()
-                .filter(ServiceHealth::isRouteTrouble)
-                .map(ServiceHealth::id)
-                .collect(Collectors.toSet());
-        return RouteHealth.problems(
-                model.routes().stream()
-                        .filter(one -> !listed.contains(one.route().getServiceId())),
-                model.now());
+        var troubled = model.services().stream()
+                .filter(service -> service.mark().isTrouble())
+                .collect(Collectors.toMap(ServiceHealth::id, service -> service));
+        var seen = new HashSet<String>();
+        var others = new ArrayList<RouteHealth>();
+        for (var route : model.routes()) {
+            var service = troubled.get(route.route().getServiceId());
+            boolean lacksTasks =
+                    route.status().getDesiredTasks() > 0 && route.status().getReadyTasks() == 0;
+            if (service == null || !(service.isRouteTrouble() ? seen.add(service.id()) : lacksTasks)) {
+                others.add(route);
+            }
+        }
+        return RouteHealth.problems(others.stream(), model.now());
     }
 
     private static List<Problem> problems(PageModel model, List<Problem> storage, List<Problem> routes) {

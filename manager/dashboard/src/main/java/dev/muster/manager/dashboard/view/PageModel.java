@@ -62,7 +62,7 @@ public record PageModel(
                     .filter(service -> !service.getPendingDelete())
                     .ifPresent(service -> health.add(ServiceHealth.of(later, service, then)));
         }
-        List<RouteHealth> routesThen = RouteHealth.all(later, health, then);
+        List<RouteHealth> routesThen = RouteHealth.all(later, usageThen, health, then);
         Map<String, List<RouteHealth>> byService = routesThen.stream()
                 .collect(Collectors.groupingBy(one -> one.route().getServiceId()));
         health.replaceAll(service -> service.with(byService.getOrDefault(service.id(), List.of())));

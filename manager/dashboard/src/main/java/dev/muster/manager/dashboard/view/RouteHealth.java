@@ -12,6 +12,7 @@ import dev.muster.manager.route.HostCertificates;
 import dev.muster.manager.route.RouteNodes;
 import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.state.ClusterState;
+import dev.muster.manager.usage.UsageView;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +32,7 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
     private static final int MAX_PROBLEMS = 50;
 
     /** All routes, the worst first. */
-    static List<RouteHealth> all(ClusterState state, List<ServiceHealth> services, Instant now) {
+    static List<RouteHealth> all(ClusterState state, UsageView usage, List<ServiceHealth> services, Instant now) {
         List<RouteStatus> routes = RouteStatuses.all(state, now);
         if (routes.isEmpty()) {
             return List.of();
@@ -39,6 +40,7 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
         Map<String, ServiceHealth> byId = services.stream().collect(Collectors.toMap(ServiceHealth::id, one -> one));
         Optional<Meta> proxy = failingProxies(state).map(Node::getMeta).findFirst();
         return routes.stream()
+                .map(status -> withErrors(status, usage))
                 .map(status -> new RouteHealth(
                         status,
                         mark(
@@ -49,6 +51,17 @@ public record RouteHealth(RouteStatus status, Mark mark, Instant since) {
                         .thenComparing(route -> route.mark != Mark.WARN)
                         .thenComparing(route -> route.mark != Mark.RUN))
                 .toList();
+    }
+
+    /** Only requests show that ready tasks cannot answer, as when they speak another protocol. */
+    private static RouteStatus withErrors(RouteStatus status, UsageView usage) {
+        var traffic = usage.traffic().get(status.getRoute().getServiceId());
+        return status.getWorks() && traffic != null && 2 * traffic.getErrorsPerSecond() > traffic.getRequestsPerSecond()
+                ? status.toBuilder()
+                        .addProblems("most requests to its service failed in the last minute:"
+                                + " check its logs, and the route's protocol")
+                        .build()
+                : status;
     }
 
     static Stream<Node> failingProxies(ClusterState state) {

@@ -133,6 +133,26 @@ class RouteHealthTest {
     }
 
     @Test
+    void aRouteWhoseRequestsFailIsNotGreen() {
+        var traffic = ServiceTraffic.newBuilder().setRequestsPerSecond(2).setErrorsPerSecond(2);
+        usage = new UsageView(Map.of(), Map.of(), Map.of(cluster.service("web").getId(), traffic.build()));
+
+        assertThat(marks()).containsOnly(Mark.WARN);
+    }
+
+    @Test
+    void theOverviewHasEachBrokenRouteOfAServiceOnce() {
+        var service = cluster.service("web").toBuilder();
+        service.getSpecBuilder()
+                .getAnnotationsBuilder()
+                .putLabels("muster.route.b", "b.test")
+                .putLabels("muster.route.c", "c.test");
+        cluster.replace(service.build());
+
+        assertThat(Overview.of(model(), ALL).problems()).map(Problem::name).containsExactlyInAnyOrder("web", "c.test");
+    }
+
+    @Test
     void aServiceShowsItsTraffic() {
         var traffic = ServiceTraffic.newBuilder()
                 .setRequestsPerSecond(1234)
