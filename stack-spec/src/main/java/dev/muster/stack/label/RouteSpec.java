@@ -153,7 +153,7 @@ public final class RouteSpec {
     private static Duration timeout(String value) {
         return Durations.parse(value)
                 .filter(time -> time.toSeconds() >= 1 && time.compareTo(MAX_TIMEOUT) <= 0)
-                .orElseThrow(() -> invalid("timeout", value, "write a time from 1s to 24h"));
+                .orElseThrow(() -> invalid("timeout", value, "write a time with its unit, from 1s to 24h"));
     }
 
     private static String secret(String name) {

@@ -33,6 +33,14 @@ public final class RouteNotes {
         }
     }
 
+    /** After a change that concerns all routes, says why the first of them does not work. */
+    public static void firstFailure(Invocation invocation) {
+        RouteCommands.fetch(invocation, List.of()).getRoutesList().stream()
+                .filter(status -> !status.getWorks())
+                .findFirst()
+                .ifPresent(status -> RouteCommands.warn(invocation, status));
+    }
+
     private static List<RouteStatus> routes(Invocation invocation, List<ServiceSpec> services) {
         var names = services.stream()
                 .map(ServiceSpec::getAnnotations)

@@ -8,6 +8,7 @@ import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Arguments;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.route.RouteCommands;
+import dev.muster.cli.route.RouteNotes;
 import java.util.List;
 
 /** {@code swarm update}: changes the given settings and keeps the others. */
@@ -28,6 +29,9 @@ final class SwarmUpdate {
         }
         boolean lockedNow = ReadModifyWrite.make(() -> change(invocation));
         invocation.print("Swarm updated.");
+        if (invocation.arguments().has("route-constraint")) {
+            RouteNotes.firstFailure(invocation);
+        }
         if (lockedNow) {
             invocation.print("");
             SwarmLock.show(invocation);

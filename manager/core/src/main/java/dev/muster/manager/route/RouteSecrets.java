@@ -79,6 +79,10 @@ public final class RouteSecrets {
         return usersProblem(route, secrets)
                 .or(() -> problem(route.getTlsSecret(), secrets, secret -> {
                     var pem = pem(secret);
+                    if (!text(secret).contains("PRIVATE KEY")) {
+                        throw new SyntaxFailure(
+                                "it has no private key: put the chain and the key into it, both in PEM");
+                    }
                     var _ = GivenCertificate.read(pem, pem, now);
                     var _ = certificate(secret, route.getHost());
                 }));

@@ -83,6 +83,11 @@ public final class RouteStatuses {
         var route = claim.route();
         status.setRoute(route).setUrl(url(route)).setWorks(status.getWorks() && claim.inForce());
         claim.conflict().ifPresent(status::addProblems);
+        if (RouteConflicts.isDashboard(route)
+                && state.managers().values().stream()
+                        .noneMatch(node -> RouteNodes.serves(node, RouteNodes.constraints(state)))) {
+            fail(status, "the name must point to a manager, and none serves routes: check --route-constraint");
+        }
         RouteSecrets.usersProblem(route, state::secretNamed).ifPresent(problem -> fail(status, problem));
         state.service(route.getServiceId())
                 .filter(_ -> route.getRedirect().isEmpty())

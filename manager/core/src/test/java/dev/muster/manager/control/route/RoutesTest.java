@@ -13,6 +13,7 @@ import dev.muster.api.TaskState;
 import dev.muster.api.Timestamps;
 import dev.muster.manager.control.ControlFixture;
 import dev.muster.manager.revision.SpecChange;
+import dev.muster.manager.route.RouteStatuses;
 import dev.muster.manager.state.FeatureLevels;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,14 @@ class RoutesTest {
         expect(true, "the certificate expires in 20 days and is not renewed: port 80 is closed");
         cluster.now = expiry.plusSeconds(1);
         expect(false, "the certificate has expired: port 80 is closed");
+    }
+
+    @Test
+    void theDashboardsNameNeedsAManagerThatServesRoutes() {
+        routes.settings(RouteSettings.newBuilder().setDashboard("d.example").addConstraints("node.role==worker"));
+
+        assertThat(RouteStatuses.all(cluster.state(), cluster.now).getFirst().getProblemsList())
+                .anyMatch(problem -> problem.contains("must point to a manager"));
     }
 
     @Test
