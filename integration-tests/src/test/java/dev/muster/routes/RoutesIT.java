@@ -204,6 +204,7 @@ class RoutesIT {
         type("docker service create -d --name lost --constraint node.hostname==none -l muster.route=nowhere.test"
                 + " -l muster.route.closed=registry.outside.test nginx:alpine");
 
+        type("docker service update -d --label-add muster.route.api=blog.routes.test/api,port=81 blog_web");
         for (String command : List.of("muster route ls", "muster service ps lost")) {
             Eventually.within(
                     SOON,
@@ -213,6 +214,12 @@ class RoutesIT {
                                     "the name has no address",
                                     "port 80 of " + cluster.variable("MUSTER_REGISTRY_ADDRESS") + " is closed"));
         }
+        Eventually.within(
+                SOON,
+                () -> assertThat(type("muster route ls blog_web"))
+                        .contains("(the route has port=81)")
+                        .containsPattern("blog_web:80 +1/1")
+                        .containsPattern("blog_web:81 +0/1"));
         assertThat(type("muster route ls shop_web"))
                 .containsPattern("shop.routes.test +shop_web:80 +1/1 +valid, renews in 59 days");
         assertThat(get(cluster.address(WORKER), SHOP).ok()).isEqualTo(page("new"));

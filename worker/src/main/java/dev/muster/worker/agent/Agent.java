@@ -222,6 +222,7 @@ public final class Agent implements AutoCloseable {
         return known.getState() == own.getState()
                 ? !TaskStates.terminal(own.getState())
                         && (known.getListening() != own.getListening()
+                                || !known.getOpenRoutePortsList().equals(own.getOpenRoutePortsList())
                                 || !known.getErr().equals(own.getErr()))
                 : TaskStates.before(known.getState(), own.getState());
     }

@@ -121,7 +121,8 @@ public final class RouteStatuses {
                 .filter(task -> state.revision(task).getRoutePortsList().contains(port))
                 .toList();
         long ready = running.stream()
-                .filter(task -> task.getStatus().getListening() == Listening.LISTENING_OPEN)
+                .filter(task -> task.getStatus().getListening() == Listening.LISTENING_OPEN
+                        || task.getStatus().getOpenRoutePortsList().contains(port))
                 .count();
         status.setReadyTasks((int) ready)
                 .setDesiredTasks((int) Counts.of(state, service).getDesired());
