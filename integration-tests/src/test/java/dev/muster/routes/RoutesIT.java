@@ -205,6 +205,8 @@ class RoutesIT {
                 + " -l muster.route.closed=registry.outside.test nginx:alpine");
 
         type("docker service update -d --label-add muster.route.api=blog.routes.test/api,port=81 blog_web");
+        assertThat(type("muster service update -q --label-add muster.route.x=nowhere.test/x shop_web"))
+                .contains("route nowhere.test/x (shop_web): no certificate");
         for (String command : List.of("muster route ls", "muster service ps lost")) {
             Eventually.within(
                     SOON,
