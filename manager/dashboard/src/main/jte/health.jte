@@ -7,7 +7,7 @@
 !{var may = frame.may(UserRole.ADMIN);}
 !{var lags = view.managers().stream().anyMatch(manager -> !manager.lag().isEmpty());}
 @template.frame(frame = frame, content = @`
-  @template.problems(problems = view.problems())
+  @template.storageProblems(problems = view.problems())
   <section class="section">
     <header>
       <h2>Managers</h2>

@@ -93,10 +93,8 @@
         fields = view.fields(),
         content = @`
           <p>
-            @if(view.users().isNone())
+            @if(view.restarts().isEmpty())
               No service uses it, so nothing restarts.
-            @elseif(view.restarts().isEmpty())
-              It is used by ${view.users().text()}, but no task restarts.
             @else
               ${String.join(", ", view.restarts())}
               @if(view.restarts().size() == 1)

@@ -181,10 +181,6 @@ final class HostSide implements AutoCloseable {
         }
     }
 
-    void admit(List<Integer> tcpPorts) {
-        firewalls.admit(tcpPorts);
-    }
-
     private void checkFirewalls() {
         firewalls.check(tunnelPorts(), bridges.linkNames());
     }

@@ -87,8 +87,8 @@ public final class Agent implements AutoCloseable {
         this.controllers = new TaskControllers(node, listener);
         this.usage = new UsageMeter(host, node.runtime(), controllers::running, node.nanoClock());
         this.logs = new LogShipper(controllers, node.logs(), node.nanoClock());
-        this.applier = new AssignmentApplier(
-                node.journal(), controllers, node.networks(), networks, node.proxy(), logs::tasksChanged);
+        this.applier =
+                new AssignmentApplier(node.journal(), controllers, node.networks(), networks, logs::tasksChanged);
         var volumeAnswers = new VolumeAnswers(volumes, tasks);
         calls.add(NodeCall.EXEC, new ExecServer(node.runtime(), node.events(), tasks, node.nanoClock())::handle);
         calls.add(NodeCall.RELAY, new RelayedRequests(containers)::handle);
@@ -160,9 +160,10 @@ public final class Agent implements AutoCloseable {
                     node.networks().attachments(),
                     storage,
                     node.csi(),
-                    node.proxy(),
                     node.journal(),
-                    this::describe,
+                    () -> description.get().toBuilder()
+                            .addAllProblems(applier.problems())
+                            .build(),
                     usage,
                     this::resend,
                     node.nanoClock(),
@@ -170,12 +171,6 @@ public final class Agent implements AutoCloseable {
             var next = new ManagerConnection(parts, links, config, listener);
             connection = new Connection(next, Thread.ofVirtual().name("agent").start(next::run));
         }
-    }
-
-    private NodeDescription describe() {
-        var described = description.get().toBuilder().addAllProblems(applier.problems());
-        node.proxy().status().ifPresent(described::setProxy);
-        return described.build();
     }
 
     /** Ends the session; containers, and the networks they have, stay. */
@@ -222,7 +217,6 @@ public final class Agent implements AutoCloseable {
         return known.getState() == own.getState()
                 ? !TaskStates.terminal(own.getState())
                         && (known.getListening() != own.getListening()
-                                || !known.getOpenRoutePortsList().equals(own.getOpenRoutePortsList())
                                 || !known.getErr().equals(own.getErr()))
                 : TaskStates.before(known.getState(), own.getState());
     }
@@ -241,9 +235,8 @@ public final class Agent implements AutoCloseable {
         return memory.session().getManagersList();
     }
 
-    /** After closing, forcibly removes the proxy and the remains of all tasks; returns the tasks that are left. */
+    /** After closing, forcibly removes the remains of all tasks; returns the tasks that could not be removed. */
     public Set<String> removeEverything() throws InterruptedException {
-        node.proxy().remove();
         return new TaskControllers(node, listener).removeOrphans();
     }
 
@@ -257,12 +250,11 @@ public final class Agent implements AutoCloseable {
         return controllers;
     }
 
-    /** Ends everything but the containers, their networks and HAProxy. */
+    /** Ends everything but the containers and their networks. */
     @Override
     public void close() {
         disconnect();
         applier.close();
-        node.proxy().stop();
         storage.forget();
         controllers.close();
     }

@@ -6,7 +6,6 @@ import dev.muster.api.ImageReference;
 import dev.muster.cli.auth.RegistryCredentials;
 import dev.muster.cli.command.Invocation;
 import dev.muster.cli.progress.Progress;
-import dev.muster.cli.route.RouteNotes;
 import java.util.List;
 
 /** {@code service create}. */
@@ -30,7 +29,6 @@ final class ServiceCreate {
         if (!invocation.is("detach")) {
             new Progress(invocation, invocation.is("quiet")).await(id);
         }
-        RouteNotes.addresses(invocation, List.of(response.getService().getSpec()));
         return 0;
     }
 

@@ -10,9 +10,7 @@ import dev.muster.cli.command.Invocation;
 import dev.muster.cli.command.ReadModifyWrite;
 import dev.muster.cli.flag.Flags;
 import dev.muster.cli.progress.Progress;
-import dev.muster.cli.route.RouteNotes;
 import dev.muster.cli.transport.DaemonFailure;
-import java.util.List;
 import java.util.Set;
 
 /** {@code service update}, {@code service pause} and {@code service rollback}. */
@@ -97,18 +95,17 @@ final class ServiceUpdateCommand {
         }
     }
 
-    /** Sends the update, and returns the updated service. */
-    private static Service send(Invocation invocation, UpdateServiceRequest request) {
+    /** Sends the update, and returns the service's id. */
+    private static String send(Invocation invocation, UpdateServiceRequest request) {
         var response = invocation.call(ControlCalls.updateService(), request);
         response.getWarningsList().forEach(invocation.console()::warn);
-        return response.getService();
+        return request.getId();
     }
 
-    private static int finish(Invocation invocation, Service service) {
+    private static int finish(Invocation invocation, String id) {
         invocation.print(invocation.arguments().first());
         if (!invocation.is("detach")) {
-            new Progress(invocation, invocation.is("quiet")).await(service.getId());
-            RouteNotes.problems(invocation, List.of(service.getSpec()));
+            new Progress(invocation, invocation.is("quiet")).await(id);
         }
         return 0;
     }

@@ -123,8 +123,6 @@ final class ReferenceRules {
                     KIND_REGISTRY,
                     KIND_OPERATION,
                     KIND_CLUSTER_VOLUME,
-                    KIND_CERTIFICATE,
-                    KIND_ISSUER,
                     KIND_UNSPECIFIED,
                     UNRECOGNIZED -> {}
         }

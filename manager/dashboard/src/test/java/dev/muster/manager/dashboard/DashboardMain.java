@@ -36,7 +36,6 @@ public final class DashboardMain {
             "/nodes",
             "/nodes/n0",
             "/stacks",
-            "/routes",
             "/networks",
             "/volumes",
             "/registries",

@@ -62,7 +62,6 @@ class NarrowViewTest {
             "deploy/shop",
             "nodes/node1",
             "logs",
-            "routes",
             "networks",
             "networks/shop_net",
             "secrets",
@@ -90,8 +89,7 @@ class NarrowViewTest {
     }
 
     private ClusterState deployShop() {
-        var spec =
-                Specs.replicated("shop_db", 2).setAnnotations(inShop("shop_db").putLabels("muster.route", "db.test"));
+        var spec = Specs.replicated("shop_db", 2).setAnnotations(inShop("shop_db"));
         spec.getTaskBuilder()
                 .getContainerBuilder()
                 .addMounts(Mount.newBuilder()

@@ -87,15 +87,13 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
                 network.getErr());
     }
 
-    /** All services with a published port or a route to their tasks are in the ingress network. */
+    /** All services with a published port are in the ingress network. */
     static UsedBy users(ClusterState state, Network network) {
         return network.getSpec().getIngress()
                 ? UsedBy.of(state.services().values().stream()
                         .filter(service -> !service.getPendingDelete())
                         .filter(service -> service.getSpec().getEndpoint().getPortsList().stream()
-                                        .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS)
-                                || state.routes().ofService(service.getId()).stream()
-                                        .anyMatch(route -> route.getRedirect().isEmpty()))
+                                .anyMatch(port -> port.getPublishMode() == PublishMode.PUBLISH_INGRESS))
                         .map(UsedBy::name)
                         .toList())
                 : UsedBy.of(state, new ObjectKey(Kind.KIND_NETWORK, network.getId()));
@@ -103,7 +101,7 @@ public record NetworksView(Summary summary, Page<Row> networks) implements PageV
 
     static String kind(Network network) {
         return network.getSpec().getIngress()
-                ? "published ports, routes"
+                ? "published ports"
                 : Stream.of(
                                 NetworkDriver.MACVLAN.drives(network.getSpec()) ? "macvlan" : "",
                                 network.getSpec().getInternal() ? "internal" : "",

@@ -74,7 +74,7 @@ public record PayloadView(
                         .map(version -> new Version(
                                 Math.max(1, version.version()),
                                 model.age(version.meta().getCreatedAt()),
-                                UsedBy.of(version.userNames(state))))
+                                UsedBy.of(state, version.key())))
                         .toList(),
                 facts(payload, text));
     }

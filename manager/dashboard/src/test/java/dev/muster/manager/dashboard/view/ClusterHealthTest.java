@@ -29,7 +29,6 @@ class ClusterHealthTest {
                 Optional.empty(),
                 true,
                 List.of(),
-                List.of(),
                 MAY);
     }
 
@@ -46,7 +45,6 @@ class ClusterHealthTest {
                 9,
                 Optional.empty(),
                 true,
-                List.of(),
                 List.of(),
                 MAY);
     }
@@ -65,7 +63,6 @@ class ClusterHealthTest {
                 one.unsettled(),
                 one.publishes(),
                 one.unserved(),
-                List.of(),
                 one.tolerance());
     }
 
@@ -83,7 +80,6 @@ class ClusterHealthTest {
                 one.unsettled(),
                 one.publishes(),
                 unserved,
-                List.of(),
                 tolerance);
     }
 
@@ -101,7 +97,6 @@ class ClusterHealthTest {
                 one.unsettled(),
                 one.publishes(),
                 one.unserved(),
-                List.of(),
                 one.tolerance());
     }
 

@@ -1,10 +1,11 @@
-package dev.muster.manager.state;
+package dev.muster.manager.control.service;
 
 import dev.muster.api.Replicas;
 import dev.muster.api.Service;
 import dev.muster.api.ServiceCounts;
 import dev.muster.api.TaskState;
 import dev.muster.api.TaskStates;
+import dev.muster.manager.state.ClusterState;
 
 /** How many tasks a service has, and should have. Pure. */
 public final class Counts {
